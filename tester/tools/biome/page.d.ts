@@ -30,7 +30,7 @@ interface RunData {
   operations: Operation[];
   marks: Mark[];
   recorded: { fields: RecordedField[]; stoppedMicros?: number; notes: string[] };
-  code?: StoredCodeTrace;
+  code?: CodeTrace;
   messages: Messages;
   bands: { fromMicros: number; toMicros?: number; kind: string; text: string }[];
   checks: { atMicros: number; text: string; result: 'NONE' | 'OK' | 'FAILED'; more?: string }[];
@@ -302,13 +302,4 @@ declare var play: object;
 
 interface Uint8ArrayConstructor {
   fromBase64?(text: string): Uint8Array<ArrayBuffer>;
-}
-
-type AccessRow = [number, number, number, boolean, ...number[]];
-
-/** A CodeTrace as PageCode.java writes it. data/code.js names the columns of its rows. */
-interface StoredCodeTrace extends Omit<CodeTrace, 'steps' | 'values' | 'states'> {
-  states: { type: string; shape: string; parts: [string, string, number, number, number, number][] }[];
-  steps: [number, number, number, number, number][];
-  values: [number, string, string, string, string, number, number, string, number, number, AccessRow | undefined][];
 }

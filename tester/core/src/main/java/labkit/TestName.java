@@ -72,11 +72,6 @@ public record TestName(String text, Kind kind, String part) {
     return kind != Kind.ORDINARY && kind != Kind.RANDOM;
   }
 
-  /** Whether this is one of MIT's tests of Labs 3 to 5, which check no requirement of ours. */
-  public boolean isMitTest() {
-    return kind == Kind.ORDINARY && part.matches("[345][A-D]");
-  }
-
   /** Whether the test may need a Raft that persists its state. */
   public boolean requiresPersistence() {
     return requiresPersistence(part);

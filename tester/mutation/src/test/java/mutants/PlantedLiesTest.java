@@ -95,7 +95,7 @@ class PlantedLiesTest {
           sighting(1600, 1, new Event.Called(0, 2, "", "put")),
           sighting(1700, 2, new Event.Called(1, 3, "", "put")),
           sighting(2500, 1, new Event.Returned(2, Event.Answer.DONE, "OK")),
-          sighting(3000, 2, new Event.PeriodicTaskFailed(0, "")));
+          sighting(3000, 2, new Event.PeriodicTaskFailed(0, Error.class, "")));
 
   private static Sighting sighting(int millis, int thread, Event event) {
     return new Sighting(millis * 1_000_000L, thread, event);

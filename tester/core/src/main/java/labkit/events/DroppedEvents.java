@@ -2,8 +2,6 @@ package labkit.events;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Describes which events an {@link EventLog} dropped to save memory. The log has a buffer per
@@ -18,34 +16,15 @@ public final class DroppedEvents {
     return log.gaps().stream().map(gap -> note(gap, log.retained.hasRescuedEvents())).toList();
   }
 
-  /** One line about the servers' dropped events, if any. */
-  public static Optional<String> serverSummary(EventLog log) {
-    List<EventLog.Gap> gaps = log.gaps().stream().filter(gap -> gap.bufferId() >= 0).toList();
-    if (gaps.isEmpty()) {
-      return Optional.empty();
-    }
-    String servers =
-        gaps.stream()
-            .map(gap -> "S" + gap.bufferId() + " " + describeTime(gap))
-            .collect(Collectors.joining(", "));
-    long dropped = gaps.stream().mapToLong(EventLog.Gap::dropped).sum();
-    String noun = dropped == 1 ? "event was" : "events were";
-    return Optional.of(String.format(Locale.ROOT, "(%,d %s dropped: %s)", dropped, noun, servers));
-  }
-
   private static String note(EventLog.Gap gap, boolean keptFirstViolation) {
     return String.format(
         Locale.ROOT,
-        "%s %s were dropped%s (%,d %s)",
+        "%s before %s were dropped%s (%,d %s)",
         describeBuffer(gap.bufferId()),
-        describeTime(gap),
+        LogLine.shortSeconds(gap.keptFromNanos()),
         keptFirstViolation ? ", except around the first violation" : "",
         gap.dropped(),
         gap.dropped() == 1 ? "event" : "events");
-  }
-
-  private static String describeTime(EventLog.Gap gap) {
-    return "before " + LogLine.shortSeconds(gap.keptFromNanos());
   }
 
   private static String describeBuffer(int bufferId) {

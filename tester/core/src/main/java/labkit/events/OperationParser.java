@@ -2,6 +2,8 @@ package labkit.events;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,6 +21,14 @@ final class OperationParser {
   private static final Pattern RECORD = Pattern.compile("(\\w+)\\[(.*)]");
   private static final Pattern FIELD = Pattern.compile("(\\w+)=(.*?)(?=, \\w+=|$)");
 
+  private static final Pattern SUBMIT = Pattern.compile("submit\\((.*)\\) to S\\d{1,9}");
+  private static final Pattern TO_SERVER = Pattern.compile("(?s).*\\) to S(\\d{1,9})");
+  private static final Pattern LOCK = Pattern.compile("(?s)(acquire|release)\\(\"(.*)\"\\)");
+  private static final Pattern GROUP = Pattern.compile("G(-?\\d{1,9})\\b");
+  private static final Pattern CONFIGURATION =
+      Pattern.compile("(initConfig|changeConfigTo)\\(\\d+:(.*)\\)");
+  private static final String MAP = "map ";
+
   private OperationParser() {}
 
   static Request parseRequest(String key, String label) {
@@ -26,21 +36,33 @@ final class OperationParser {
     if (!key.isEmpty() && put.matches()) {
       return KvOperation.put(key, put.group(1), Long.parseLong(put.group(2)));
     }
-    if (!key.isEmpty() && OperationText.isGet(label)) {
+    if (!key.isEmpty() && label.startsWith("Get(")) {
       return KvOperation.get(key);
     }
     if (label.equals(OperationText.INIT_CONTROLLER)) {
       return Request.Simple.INIT_CONTROLLER;
     }
-    return OperationText.asSubmit(label)
-        .<Request>map(it -> parseRecord(it.request()))
+    if (label.startsWith(MAP)) {
+      return new Request.MapTask(label.substring(MAP.length()));
+    }
+    return match(SUBMIT, label)
+        .<Request>map(it -> parseRecord(it.group(1)))
         .or(() ->
-            OperationText.asLockCall(label).map(it -> new Request.Lock(it.isAcquire(), it.lock())))
-        .or(() ->
-            OperationText.groupsOf(label)
-                .map(it -> new Request.Configure(OperationText.isInitConfig(label), it)))
-        .or(() -> OperationText.asMap(label).map(Request.MapTask::new))
-        .orElse(OperationText.isReduce(label) ? Request.Simple.REDUCE_TASK : Request.Simple.OTHER);
+            match(LOCK, label)
+                .map(it -> new Request.Lock(it.group(1).equals("acquire"), it.group(2))))
+        .or(() -> match(CONFIGURATION, label).map(OperationParser::parseConfiguration))
+        .orElse(label.startsWith("reduce ") ? Request.Simple.REDUCE_TASK : Request.Simple.OTHER);
+  }
+
+  /** The server that a call is addressed to, if its label ends as in {@code submit(x) to S2}. */
+  static Optional<Integer> parseTarget(String label) {
+    return match(TO_SERVER, label).map(it -> Integer.valueOf(it.group(1)));
+  }
+
+  private static Request parseConfiguration(MatchResult call) {
+    return new Request.Configure(
+        call.group(1).equals("initConfig"),
+        GROUP.matcher(call.group(2)).results().map(it -> Integer.valueOf(it.group(1))).toList());
   }
 
   static Response parseResponse(String label) {
@@ -59,5 +81,10 @@ final class OperationParser {
     Map<String, String> fields = new HashMap<>();
     FIELD.matcher(record.group(2)).results().forEach(it -> fields.put(it.group(1), it.group(2)));
     return new RecordValue(record.group(1), fields);
+  }
+
+  private static Optional<MatchResult> match(Pattern pattern, String text) {
+    Matcher matcher = pattern.matcher(text);
+    return matcher.matches() ? Optional.of(matcher) : Optional.empty();
   }
 }

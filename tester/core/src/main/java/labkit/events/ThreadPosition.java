@@ -10,12 +10,14 @@ import labkit.usercode.UserCode;
  * @param server the server that owns the thread, or {@link Caller#TESTER}
  * @param place the innermost method and line that the user has source for, and its caller; empty if
  *     all of the thread's code is precompiled
+ * @param innermostMethod the place without its file, line and callers
  * @param holdsWantedLock whether it holds a lock, while another thread is waiting for one
  */
 public record ThreadPosition(
     int server,
     Activity activity,
     String place,
+    String innermostMethod,
     boolean isInRaft,
     boolean isInService,
     boolean holdsWantedLock) {
@@ -54,6 +56,7 @@ public record ThreadPosition(
                 server,
                 activity,
                 UserCode.describeCalls(editable, holdsWantedLock ? MAX_FRAMES_OF_HOLDER : 2),
+                editable.stream().findFirst().map(UserCode::methodName).orElse(""),
                 frames.stream().anyMatch(UserCode::isRaftFrame),
                 !frames.stream().allMatch(UserCode::isRaftFrame),
                 holdsWantedLock))
@@ -62,22 +65,17 @@ public record ThreadPosition(
 
   /** The thread that used to receive Raft's messages, and has ended. */
   public static ThreadPosition ofExitedReceiver(int server) {
-    return new ThreadPosition(server, Activity.EXITED, "", false, true, false);
+    return new ThreadPosition(server, Activity.EXITED, "", "", false, true, false);
   }
 
   /** A thread has returned from the solution without releasing a lock that this server needs. */
   public static ThreadPosition ofLeakedLock(int server) {
-    return new ThreadPosition(server, Activity.LEAKED_LOCK, "", true, true, true);
+    return new ThreadPosition(server, Activity.LEAKED_LOCK, "", "", true, true, true);
   }
 
   /** Whether a report may point to it. Nobody can change precompiled code. */
   public boolean isEditable() {
     return !place.isEmpty() || activity == Activity.EXITED || activity == Activity.LEAKED_LOCK;
-  }
-
-  /** The {@link #place} without its file, line and callers. */
-  public String innermostMethod() {
-    return place.split(" \\(", 2)[0];
   }
 
   /** Whether it waits for another thread, other than for a lock, an RPC or the ApplyChannel. */

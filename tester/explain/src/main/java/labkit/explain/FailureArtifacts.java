@@ -14,6 +14,7 @@ import labkit.report.FailureSummary;
 import labkit.simulator.Simulation;
 import labkit.timeline.RunSummary;
 import labkit.timeline.SimilarRun;
+import labkit.timeline.Timeline;
 import labkit.verdict.WantedFiles;
 import labkit.verdict.WantedFiles.TimelinePolicy;
 import labkit.viewer.PlaygroundPage;
@@ -71,17 +72,15 @@ public final class FailureArtifacts {
         return List.of();
       }
       Optional<Path> file = Optional.ofNullable(wanted.timelineFile()).map(Path::of);
-      RunFiles.Destination destination = new RunFiles.Destination(RunFiles.FOLDER, file);
-      RunFiles files = new RunFiles(recording.get());
-      RunSummary full =
-          hasFailed
-              ? summary.plus(evidence(() -> new FailureSummary(files.timeline()).full()))
-              : summary;
+      Timeline timeline = Timeline.of(recording.get());
+      Report details =
+          hasFailed ? evidence(() -> new FailureSummary(timeline).full()) : Report.EMPTY;
+      RunFiles files = new RunFiles(timeline, summary.plus(details));
       if (wanted.timelinePolicy() == TimelinePolicy.FAILED_PAGE_ONLY) {
-        files.writePage(full, file.orElseThrow());
+        files.writePage(file.orElseThrow());
         return List.of();
       }
-      Path page = files.write(full, destination, wanted.rpcDetail(), similarRun).page();
+      Path page = files.write(RunFiles.FOLDER, file, wanted.rpcDetail(), similarRun);
       return List.of("info: wrote history visualization to " + page);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       return List.of("info: could not write the history visualization: " + e);

@@ -1,11 +1,8 @@
 package labkit.explain;
 
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 import labkit.Adaptations;
 import labkit.events.Diagnosis;
 import labkit.events.Event;
@@ -19,10 +16,11 @@ import labkit.events.Report.Visibility;
 import labkit.events.Violation;
 import labkit.execution.Failure;
 import labkit.explain.code.Investigation;
-import labkit.explain.code.Investigation.Product;
 import labkit.explain.code.Lead;
 import labkit.explain.code.Walkthrough;
+import labkit.index.Call;
 import labkit.timeline.CodeTrace;
+import labkit.timeline.Timeline;
 import labkit.usercode.ClassList;
 import labkit.usercode.CodeOrigin;
 import labkit.usercode.SolutionSource;
@@ -63,45 +61,39 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
         .log()
         .filter(log -> log.diagnosis().hasListener()) // else the run was too long to trace
         .ifPresent(
-            log -> report.amendFailure(it -> it.withOwnLines(answer(questionAbout(it, log), log))));
+            log -> report.amendFailure(it -> it.withOwnLines(answer(questionAbout(it), log))));
   }
 
   /** The same for a violation in a run that has passed. Returns the lines to print. */
   Report explain(Violation violation) {
     EventLog log = report.evidence().log().orElseThrow();
-    return answer(questionAbout(violation, log), log);
+    return answer(questionAbout(violation), log);
   }
 
   /** Returns the lines to add, and gives the log a {@link CodeTrace} if it will get a timeline. */
   private Report answer(Investigation.Question question, EventLog log) {
-    Set<Product> wanted = EnumSet.noneOf(Product.class);
     Duration cpuLimit =
         Range.of(MIN_CPU_LIMIT, MAX_CPU_LIMIT).fit(report.runCpuTime().multipliedBy(MAX_SLOWDOWN));
-    if (Adaptations.current().showsSuspectLines()) {
-      wanted.add(Product.SUSPECT_LINES);
-    }
-    if (setup.artifacts().timelinePolicy() != WantedFiles.TimelinePolicy.NONE) {
-      wanted.add(Product.CODE_TRACE);
-    }
     Investigation.Answer answer =
         Investigation.answer(
-            question, usersClasses(), wanted, cpuLimit, () -> reruns.repeatWithMonitorsOnly(log));
-    log.details().attach(CodeTrace.class, answer.trace());
-    Lead[] leads = answer.leads().toArray(Lead[]::new);
-    log.details().attach(Lead[].class, () -> Optional.of(leads));
-    Report lines = Report.of(Role.PROOF, Report.INDENT, answer.proof().stream().toList());
-    if (wanted.contains(Product.CODE_TRACE)) {
+            question, usersClasses(), cpuLimit, () -> reruns.repeatWithMonitorsOnly(log));
+    boolean showsLines = Adaptations.current().showsSuspectLines();
+    List<Lead> leads = showsLines ? answer.leads() : List.of();
+    log.details().attach(Lead[].class, () -> Optional.of(leads.toArray(Lead[]::new)));
+    if (setup.artifacts().timelinePolicy() != WantedFiles.TimelinePolicy.NONE) {
+      log.details().attach(CodeTrace.class, () -> answer.trace().apply(leads));
       boolean lacksLines =
-          log.hasServers() && wanted.contains(Product.SUSPECT_LINES) && answer.leads().isEmpty();
+          log.hasServers() && showsLines && leads.isEmpty() && report.failure().isPresent();
       answer
           .problem()
-          .or(() -> Optional.of(NO_LINES).filter(_ -> lacksLines && report.failure().isPresent()))
+          .or(() -> Optional.of(NO_LINES).filter(_ -> lacksLines))
           .ifPresent(it -> report.addNote("note: " + it));
     }
-    if (!answer.leads().isEmpty()) {
+    Report lines = Report.of(Role.PROOF, Report.INDENT, answer.proof().stream().toList());
+    if (!leads.isEmpty()) {
       lines = lines.plus(Role.SUSPECTS_HEADING, Report.INDENT, Report.SUSPECTS_HEADING);
     }
-    return answer.leads().stream().map(FailureInvestigation::describe).reduce(lines, Report::plus);
+    return leads.stream().map(FailureInvestigation::describe).reduce(lines, Report::plus);
   }
 
   private static List<String> usersClasses() {
@@ -124,54 +116,42 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
             Walkthrough.record(usersClasses(), endNanos, MAX_CPU_LIMIT.multipliedBy(2), replay));
   }
 
-  private Investigation.Question questionAbout(Violation violation, EventLog log) {
+  private Investigation.Question questionAbout(Violation violation) {
     return new Investigation.Question(
         violation.subjects(),
         Optional.of(violation),
-        find(log.entries(), entry -> entry.number() == violation.eventNumber()),
+        timeline().entry(violation.eventNumber()),
         Optional.empty(),
         /* hasThrown= */ false,
         violation.nanos());
   }
 
-  private Investigation.Question questionAbout(Failure failure, EventLog log) {
-    Diagnosis diagnosis = log.diagnosis();
-    Optional<Violation> violation = diagnosis.explanation().stream().findFirst();
-    List<RecordedEvent> entries = log.entries();
+  private Investigation.Question questionAbout(Failure failure) {
+    Timeline timeline = timeline();
+    Diagnosis diagnosis = timeline.diagnosis();
+    Optional<Violation> violation = timeline.topViolation();
     // One of the test's own checks may also fail inside a call from the solution.
     boolean hasThrown =
         failure.kind() == Failure.Kind.PANIC
             || (failure.kind() == Failure.Kind.ASSERTION
-                && entries.stream().anyMatch(it -> it.event() instanceof Event.Threw));
+                && timeline.events(Event.Threw.class).findAny().isPresent());
 
     return new Investigation.Question(
         diagnosis.subjects().subject(),
         violation,
         violation
-            .flatMap(it -> find(entries, entry -> entry.number() == it.eventNumber()))
-            .or(() -> impossibleResult(entries)),
+            .flatMap(it -> timeline.entry(it.eventNumber()))
+            // The last of these results has made the history illegal.
+
+            .or(() ->
+                timeline.nonLinearizableCalls().reversed().stream().findFirst().flatMap(Call::end)),
         diagnosis.openQuestion().filter(_ -> !hasThrown),
         hasThrown,
         diagnosis.failureNanos());
   }
 
-  /** The result that has made the history illegal, if it is not linearizable. */
-  private static Optional<RecordedEvent> impossibleResult(List<RecordedEvent> entries) {
-    for (RecordedEvent entry : entries) {
-      if (entry.event() instanceof Event.NotLinearizable verdict
-          && !verdict.operations().isEmpty()) {
-        int operation = verdict.operations().getLast();
-        return find(
-            entries,
-            it -> it.event() instanceof Event.Returned end && end.operation() == operation);
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<RecordedEvent> find(
-      List<RecordedEvent> entries, Predicate<RecordedEvent> wanted) {
-    return entries.stream().filter(wanted).findFirst();
+  private Timeline timeline() {
+    return Timeline.of(report.evidence().recording().orElseThrow());
   }
 
   private static Report describe(Lead lead) {

@@ -41,7 +41,7 @@ public final class RunHints extends BasicHints {
   public RunHints(Pace pace, ShardMonitors shards, Supplier<OptionalInt> runningServer) {
     super(runningServer, EnumSet.allOf(Caller.Kind.class));
     this.pace = pace;
-    calls = new WaitingCalls(index, shards);
+    calls = new WaitingCalls(index, shards, groups);
   }
 
   @Override

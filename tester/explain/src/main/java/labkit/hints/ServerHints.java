@@ -243,7 +243,7 @@ final class ServerHints {
 
     @Override
     public void onEvent(Event event) {
-      if (event instanceof Event.PeriodicTaskFailed(int id, String exception)) {
+      if (event instanceof Event.PeriodicTaskFailed(int id, _, String exception)) {
         ServerFacts server = facts.server(id);
         int incarnation = server.incarnation();
         reportSuspicion(server, ViolationKind.PERIODIC_TASK_DIED, exception)

@@ -26,7 +26,6 @@ import labkit.events.ViolationKind;
 import labkit.index.Call;
 import labkit.index.Rpc;
 import labkit.index.RunIndex;
-import labkit.messages.RaftMessage;
 import labkit.monitors.clients.ShardMonitors;
 import labkit.monitors.facts.Evidence;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,6 @@ final class WaitingCalls {
   /** A client that has sent nothing for this long seems to have given up. */
   private static final long SILENCE_NANOS = 5 * SECOND;
 
-  private static final long MAX_LEADER_SILENCE_NANOS = 2 * SECOND;
   private static final int MAX_CALL_TEXT_LENGTH = 50;
   private static final int MAX_OUTCOMES = 3;
 
@@ -70,10 +68,9 @@ final class WaitingCalls {
   /** The servers that a client can reach, if not all. */
   private record Reach(List<Integer> servers, boolean reachesAll, long sinceNanos) {}
 
-  private record Leader(int server, long lastSentNanos) {}
-
   private final RunIndex index;
   private final ShardMonitors shards;
+  private final Map<Integer, GroupHints> groups;
 
   /** By pending call and server. */
   private final Map<Call, Map<Integer, Tries>> tries = new HashMap<>();
@@ -81,13 +78,10 @@ final class WaitingCalls {
   private final Map<Integer, Reach> reachByClient = new HashMap<>();
   private final Set<Integer> networkClients = new HashSet<>();
 
-  /** By group, the last server to send an AppendEntries. */
-  private final Map<Integer, Leader> leaders = new TreeMap<>();
-
-  private final Map<String, RaftMessage.Kind> kindsByMethod = new HashMap<>();
   private long nanos; // the time of the latest event
 
-  WaitingCalls(RunIndex index, ShardMonitors shards) {
+  WaitingCalls(RunIndex index, ShardMonitors shards, Map<Integer, GroupHints> groups) {
+    this.groups = groups;
     this.index = index;
     this.shards = shards;
   }
@@ -99,15 +93,10 @@ final class WaitingCalls {
           tries.keySet().removeIf(it -> it.end().isPresent());
       case Event.ClientReachChanged(int client, List<Integer> reached, boolean reachesAll) ->
           reachByClient.put(client, new Reach(reached, reachesAll, recorded.nanos()));
-      case Event.GroupRemoved(int group) -> leaders.remove(group);
+
       case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
           networkClients.add(sent.from().number());
-      case Event.Sent sent
-          when kindsByMethod.computeIfAbsent(sent.method(), RaftMessage::kindOf)
-              == RaftMessage.Kind.APPEND_ENTRIES ->
-          leaders.put(
-              ServerId.groupOf(sent.from().number()),
-              new Leader(sent.from().number(), recorded.nanos()));
+
       default -> {}
     }
   }
@@ -323,11 +312,11 @@ final class WaitingCalls {
 
   /** Returns a clause such as {@code , although S1 is leader}. */
   private String whoCouldReply(Call call) {
-    List<Integer> groups =
-        leaders.keySet().stream().filter(it -> it > 0 && leaderOf(it).isPresent()).toList();
-    if (!groups.isEmpty()) {
+    List<Integer> led =
+        groups.keySet().stream().filter(it -> it > 0 && leaderOf(it).isPresent()).toList();
+    if (!led.isEmpty()) {
       int owner = shards.groupOf(call.called.key());
-      int group = groups.contains(owner) ? owner : groups.getFirst();
+      int group = led.contains(owner) ? owner : led.getFirst();
       return ", although group %d has a leader".formatted(group);
     }
     return leaderOf(0)
@@ -404,12 +393,10 @@ final class WaitingCalls {
     return index.server(server).isRunning() ? "is unreachable" : "is down";
   }
 
-  /** The group's last sender of an AppendEntries, unless it is down or has fallen silent. */
   private Optional<Integer> leaderOf(int group) {
-    return Optional.ofNullable(leaders.get(group))
-        .filter(it -> nanos - it.lastSentNanos < MAX_LEADER_SILENCE_NANOS)
-        .map(Leader::server)
-        .filter(it -> index.server(it).isRunning());
+    return Optional.ofNullable(groups.get(group))
+        .flatMap(it -> it.raft.leader(nanos))
+        .map(it -> it.id);
   }
 
   private boolean isLeader(int server) {

@@ -1,7 +1,5 @@
 package labkit.report;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,6 +10,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
@@ -35,21 +34,18 @@ public final class EntryHistory {
 
   private static final int COLUMNS = 116;
 
-  /** In order of importance, for when there is no room for all of them. */
   private enum Kind {
+    CREATED,
     RECEIVED,
     REJECTED,
-    CREATED,
-    COMPACTED,
-    APPLIED,
-    /** Any step of an entry that the servers involved do not hold. */
-    OTHER_ENTRY,
-    SHORTER_SNAPSHOT,
     SHORTER_APPEND,
-    RESTARTED,
-    EARLIER_ENTRIES_COMPACTED,
+    SHORTER_SNAPSHOT,
+    COMMITTED,
     TOLD_COMMITTED,
-    COMMITTED
+    APPLIED,
+    EARLIER_ENTRIES_COMPACTED,
+    COMPACTED,
+    RESTARTED
   }
 
   /** A history has one line for each step. The term is the entry's, or 0 if it does not matter. */
@@ -123,30 +119,12 @@ public final class EntryHistory {
         : ofFailure(timeline);
   }
 
-  /** A heading and the most important steps, in at most {@code maxLines} lines. */
-  public List<String> lines(int maxLines) {
-    List<Step> shown =
-        steps.sequencedKeySet().reversed().stream()
-            .sorted(
-                Comparator.comparing(this::importance)
-                    .thenComparing(it -> !servers.contains(it.server)))
-            .limit(Math.max(0, maxLines - 1))
+  /** A heading and the steps; nothing if there is too little to tell. */
+  public List<String> lines() {
+    return steps.size() < 2
+        ? List.of()
+        : Stream.concat(Stream.of("history of entry " + index + ":"), steps.values().stream())
             .toList();
-    if (shown.size() < 2) {
-      return List.of();
-    }
-    List<String> lines = new ArrayList<>(List.of("history of entry " + index + ":"));
-    steps.forEach((step, line) -> {
-      if (shown.contains(step)) {
-        lines.add(line);
-      }
-    });
-    return lines;
-  }
-
-  private Kind importance(Step step) {
-    boolean isHeld = servers.stream().anyMatch(it -> heldTerms.getOrDefault(it, 0) == step.term);
-    return step.term == 0 || step.kind == Kind.APPLIED || isHeld ? step.kind : Kind.OTHER_ENTRY;
   }
 
   private void onEvent(RecordedEvent entry, int server) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
@@ -26,11 +27,9 @@ public final class FailureSummary {
 
   private static final int MAX_EVENTS = 8;
   private static final int MAX_CALLS = 4;
-  private static final int MAX_HISTORY_LINES = 9;
-  private static final String LAST_CALLS = "last calls between the layers of S";
 
   private final Timeline timeline;
-  private final Cause cause;
+  private final Optional<Cause> cause;
 
   public FailureSummary(RecordedRun recording) {
     this(Timeline.of(recording));
@@ -48,7 +47,7 @@ public final class FailureSummary {
                 ServerTable.of(timeline),
                 rpcCounts(),
                 history(),
-                callsBetweenLayers(),
+                cause.map(this::callsBetweenLayers).orElse(List.of()),
                 lastEvents())
             .flatMap(List::stream)
             .toList());
@@ -62,9 +61,8 @@ public final class FailureSummary {
   /** What the report had to infer, the voters, and which diagnoses were switched off. */
   private List<String> notes() {
     List<String> lines = new ArrayList<>();
-    if (cause instanceof Cause.Violated violated) {
-      inferredIndexNote(violated.violation()).ifPresent(lines::add);
-    } else if (cause instanceof Cause.Unknown
+    cause.flatMap(Cause::asViolation).flatMap(this::inferredIndexNote).ifPresent(lines::add);
+    if (cause.isEmpty()
         && timeline.calls().stream().anyMatch(it -> it.called.target().isPresent())) {
       // Unlike a clerk's, the test's retries add up.
       ContractCalls.abandonedSubmitNote(timeline).ifPresent(lines::add);
@@ -102,45 +100,35 @@ public final class FailureSummary {
   }
 
   private List<String> history() {
-    Optional<EntryHistory> blamed =
-        switch (cause) {
-          case Cause.Violated it -> EntryHistory.of(timeline, it.violation());
-          case Cause.NotLinearizable it ->
-              it.wrongReply().flatMap(reply -> EntryHistory.of(timeline, reply));
-          default -> Optional.empty();
-        };
-    return blamed
+    return cause
+        .flatMap(Cause::violation)
+        .flatMap(it -> EntryHistory.of(timeline, it))
         .or(() -> EntryHistory.ofFailure(timeline))
-        .map(it -> it.lines(MAX_HISTORY_LINES))
+        .map(EntryHistory::lines)
         .orElse(List.of());
   }
 
-  private List<String> callsBetweenLayers() {
-    return switch (cause) {
-      case Cause.Violated it when it.violation().kind().isAboveRaft() -> contractCalls(it);
-      case Cause.Thrown it when !it.event().isInRaft() ->
-          callSection(
-              LAST_CALLS + it.event().server(),
-              ContractCalls.upTo(it.entry(), it.event().server(), timeline));
-      default -> List.of();
-    };
-  }
-
   /** The blamed submit() call, or else the last calls between the blamed server's layers. */
-  private List<String> contractCalls(Cause.Violated violated) {
-    Violation violation = violated.violation();
-    if (violation.servers().isEmpty() || violation.kind().isAboutSharding()) {
+  private List<String> callsBetweenLayers(Cause known) {
+    Optional<ViolationKind> kind = known.asViolation().map(Violation::kind);
+    boolean isInService =
+        kind.map(it -> it.isAboveRaft() && !it.isAboutSharding())
+            .orElse(
+                known.event().map(RecordedEvent::event).orElse(null) instanceof Event.Threw threw
+                    && !threw.isInRaft());
+    if (!isInService || known.servers().isEmpty()) {
       return List.of();
     }
-    int server = violation.servers().getFirst();
-    int lastIndex = timeline.indexAt(violation.nanos());
-    RecordedEvent last = violated.event().orElse(timeline.entries().get(Math.max(0, lastIndex)));
+    int server = known.servers().getFirst();
+    RecordedEvent last =
+        known.event().orElseGet(() -> timeline.entryAt(known.violation().orElseThrow().nanos()));
     List<RecordedEvent> calls = ContractCalls.upTo(last, server, timeline);
     List<RecordedEvent> submit =
-        ContractCalls.ofBlamedSubmit(
-            violation.kind(), calls, timeline.index.serverAt(server, last));
+        kind.map(it ->
+                ContractCalls.ofBlamedSubmit(it, calls, timeline.index.serverAt(server, last)))
+            .orElse(List.of());
     return submit.isEmpty()
-        ? callSection(LAST_CALLS + server, calls)
+        ? callSection("last calls between the layers of S" + server, calls)
         : callSection("one submit() call on S" + server, submit);
   }
 

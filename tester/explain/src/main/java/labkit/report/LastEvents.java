@@ -6,20 +6,24 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.index.Call;
 import labkit.index.Rpc;
+import labkit.messages.ShardStep;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.ServerState;
 import labkit.timeline.ShardOwners;
 import labkit.timeline.Timeline;
+import org.jspecify.annotations.Nullable;
 import shardkv.ShardConfig;
 
 /**
@@ -36,34 +40,29 @@ final class LastEvents {
   /** If the operations involve more shards than this, no migrations are shown. */
   private static final int MAX_SHARDS = 2;
 
-  /** A series of more than {@code maxLines} lines of the same kind is collapsed. */
+  private static final int MAX_SERIES = 3;
+  private static final int MAX_PRIORITY_SERIES = 8;
+
+  /** A long series of lines of one kind is collapsed, as in "4 more elections". */
   private enum Kind {
-    ELECTION(3),
-    VOTE(3),
-    LIFECYCLE(3),
-    PARTITION(3),
-    NETWORK(3),
-    OPERATION(8),
-    MIGRATION(3),
-    APPLY(4),
-    SNAPSHOT(3),
-    NOTE(3),
-    FAILURE(3);
+    ELECTIONS,
+    VOTES,
+    STARTS_AND_STOPS,
+    NETWORK_CHANGES,
+    CALLS_AND_RETURNS,
+    MIGRATION_STEPS,
+    APPLIED_COMMANDS,
+    SNAPSHOTS,
+    NOTES,
+    FAILURES;
 
-    private final int maxLines;
-
-    Kind(int maxLines) {
-      this.maxLines = maxLines;
-    }
-  }
-
-  /** The label names such lines when they are collapsed, as in "4 more crashes". */
-  private record Line(Kind kind, String label, String text) {
-
+    /** The failure is about these, so they are worth showing even if they are old. */
     boolean hasPriority() {
-      return kind == Kind.OPERATION || kind == Kind.APPLY || kind == Kind.MIGRATION;
+      return this == CALLS_AND_RETURNS || this == APPLIED_COMMANDS || this == MIGRATION_STEPS;
     }
   }
+
+  private record Line(Kind kind, String text) {}
 
   private final Timeline timeline;
   private final EventFormatter formatter;
@@ -77,7 +76,11 @@ final class LastEvents {
   /** Present if servers applied different commands at the same index. */
   private final Optional<CommandConflict> conflict;
 
-  private LastEvents(Timeline timeline, long endNanos) {
+  /** The only servers whose events are shown; empty for all. */
+  private final List<Integer> servers;
+
+  private LastEvents(Timeline timeline, long endNanos, List<Integer> servers) {
+    this.servers = servers;
     this.timeline = timeline;
     conflict = CommandConflict.of(timeline);
     formatter = new EventFormatter(timeline);
@@ -87,40 +90,22 @@ final class LastEvents {
 
   /** Returns at most {@code maxLines} lines from the events up to and including the failure. */
   static List<String> of(Timeline timeline, int maxLines) {
-    long endNanos = timeline.failure().map(RecordedEvent::nanos).orElse(timeline.endNanos());
-    LastEvents events = new LastEvents(timeline, endNanos);
-    List<Line> lines =
-        timeline.untilFailure().stream().flatMap(it -> events.lineOf(it).stream()).toList();
-    return newest(collapseSeries(lines), maxLines);
+    LastEvents events = new LastEvents(timeline, timeline.failureNanos(), List.of());
+    return select(
+        timeline.untilFailure().stream().flatMap(it -> events.lineOf(it).stream()), maxLines);
   }
 
   /** The same for what led to a violation on its servers, including their votes. */
   static List<String> upTo(Violation violation, Timeline timeline, int maxLines) {
-    LastEvents events = new LastEvents(timeline, violation.nanos());
     List<Integer> servers = violation.kind().isAboveRaft() ? List.of() : violation.servers();
-    List<Line> lines = new ArrayList<>();
-    for (RecordedEvent entry : timeline.untilFailure()) {
-
-      boolean isInvolved =
-          servers.isEmpty() || entry.event().laneServer().map(servers::contains).orElse(true);
-      if (entry.number() == violation.eventNumber()) {
-        events.line(Kind.FAILURE, "failures", entry).ifPresent(lines::add);
-      } else if (isInvolved && entry.nanos() <= violation.nanos()) {
-        events
-            .lineOf(entry)
-            .or(() -> events.voteLine(entry).filter(_ -> !servers.isEmpty()))
-            .ifPresent(lines::add);
-      }
-    }
-    return newest(collapseSeries(lines), maxLines);
-  }
-
-  private Optional<Line> voteLine(RecordedEvent entry) {
-    return timeline
-        .rpcOf(entry.event())
-        .filter(it -> it.request().isRequestVote() && it.isAccepted())
-        .filter(_ -> entry.event() instanceof Event.Answered)
-        .flatMap(_ -> line(Kind.VOTE, "votes", entry));
+    LastEvents events = new LastEvents(timeline, violation.nanos(), servers);
+    return select(
+        timeline.untilFailure().stream()
+            .flatMap(it ->
+                it.number() == violation.eventNumber()
+                    ? Stream.of(events.line(Kind.FAILURES, it))
+                    : events.lineOf(it).filter(_ -> it.nanos() <= violation.nanos()).stream()),
+        maxLines);
   }
 
   private void chooseOperations(long end) {
@@ -153,72 +138,74 @@ final class LastEvents {
 
   /** The event's line, if it is relevant. */
   private Optional<Line> lineOf(RecordedEvent entry) {
-    return standardLine(entry)
-        .or(() ->
-            timeline
-                .states()
-                .describeChange(entry, ServerState::describeElectionSince)
-                .map(change -> line(Kind.ELECTION, "elections", entry, change)));
+    if (!servers.isEmpty() && !entry.event().laneServer().map(servers::contains).orElse(true)) {
+      return Optional.empty();
+    }
+    return timeline
+        .states()
+        .describeChange(entry, ServerState::describeElectionSince)
+        .map(change -> line(Kind.ELECTIONS, entry, change))
+        .or(() -> Optional.ofNullable(kindOf(entry)).map(kind -> line(kind, entry)));
   }
 
-  /** The line, if any, for a reply that confirms a step in the migration of one of the shards. */
-  private Optional<Line> migrationLine(RecordedEvent entry, Rpc rpc) {
-    return ShardOwners.confirmedStep(rpc)
-        .filter(step -> shards.contains(step.shard()))
-        .map(step ->
-            "%ss shard %d for configuration %d, at the request of %s"
-                .formatted(step.kind().label(), step.shard(), step.configNum(), rpc.from()))
-        .map(what -> line(Kind.MIGRATION, "shard migration steps", entry, what));
+  /** Null for most events, and for warnings, which are printed elsewhere. */
+  private @Nullable Kind kindOf(RecordedEvent entry) {
+    Rpc rpc = timeline.rpcOf(entry.event()).orElse(null);
+    return switch (entry.event()) {
+      case Event.Answered _ when rpc != null && isShownVote(rpc) -> Kind.VOTES;
+      case Event.Answered _ when rpc != null && shownMigrationStep(rpc).isPresent() ->
+          Kind.MIGRATION_STEPS;
+      case Event.GroupAdded _,
+          Event.GroupRemoved _,
+          Event.Started _,
+          Event.Crashed _,
+          Event.Exited _ ->
+          Kind.STARTS_AND_STOPS;
+      case Event.PartitionChanged _, Event.NetworkModeChanged _ -> Kind.NETWORK_CHANGES;
+      case Event.Called it when isShown(it.operation()) -> Kind.CALLS_AND_RETURNS;
+      case Event.Returned it when isShown(it.operation()) -> Kind.CALLS_AND_RETURNS;
+      case Event.Abandoned it when isShown(it.operation()) -> Kind.CALLS_AND_RETURNS;
+      case Event.Applied _ when conflict.filter(it -> it.involves(entry)).isPresent() ->
+          Kind.APPLIED_COMMANDS;
+      case Event.Saved it when it.hasNewSnapshot() -> Kind.SNAPSHOTS;
+      case Event.SnapshotApplied _ -> Kind.SNAPSHOTS;
+      case Event.Annotated _, Event.PeriodicTaskFailed _, Event.Threw _ -> Kind.NOTES;
+      case Event event -> Timeline.isFailure(event) ? Kind.FAILURES : null;
+    };
+  }
+
+  private boolean isShownVote(Rpc rpc) {
+    return !servers.isEmpty() && rpc.request().isRequestVote() && rpc.isAccepted();
+  }
+
+  private Optional<ShardStep> shownMigrationStep(Rpc rpc) {
+    return ShardOwners.confirmedStep(rpc).filter(step -> shards.contains(step.shard()));
+  }
+
+  private Line line(Kind kind, RecordedEvent entry) {
+    String text =
+        switch (entry.event()) {
+          case Event.Failed _ -> "FAILED"; // the report begins with the message
+          case Event.Called it
+              when timeline.index.call(it.operation()).flatMap(Call::end).isEmpty() ->
+              formatter.describe(entry) + " (has not returned)";
+          case Event.Answered it when kind == Kind.MIGRATION_STEPS -> {
+            Rpc rpc = timeline.rpcOf(it).orElseThrow();
+            ShardStep step = shownMigrationStep(rpc).orElseThrow();
+            yield "%ss shard %d for configuration %d, at the request of %s"
+                .formatted(step.kind().label(), step.shard(), step.configNum(), rpc.from());
+          }
+          default -> formatter.describe(entry);
+        };
+    return line(kind, entry, text);
+  }
+
+  private Line line(Kind kind, RecordedEvent entry, String what) {
+    return new Line(kind, OneLine.of(new TextLog(formatter).line(entry, what), COLUMNS));
   }
 
   private boolean isShown(int operation) {
     return timeline.index.call(operation).filter(calls::contains).isPresent();
-  }
-
-  /** Warnings get no line, because they are printed elsewhere. */
-  private Optional<Line> standardLine(RecordedEvent entry) {
-    return switch (entry.event()) {
-      case Event.Answered it when !shards.isEmpty() ->
-          timeline.rpcOf(it).flatMap(rpc -> migrationLine(entry, rpc));
-      case Event.GroupAdded _, Event.GroupRemoved _ -> line(Kind.LIFECYCLE, "groups", entry);
-      case Event.Started _ -> line(Kind.LIFECYCLE, "starts", entry);
-      case Event.Crashed _ ->
-          line(Kind.LIFECYCLE, timeline.isShutdown(entry) ? "shutdowns" : "crashes", entry);
-      case Event.Exited _ -> line(Kind.LIFECYCLE, "exits", entry);
-      case Event.PartitionChanged(List<List<Integer>> sides) -> {
-        boolean isHealed = sides.size() <= 1 && !timeline.isPartitionEndedByCrash(entry);
-        yield line(Kind.PARTITION, isHealed ? "heals" : "partitions", entry);
-      }
-      case Event.NetworkModeChanged _ -> line(Kind.NETWORK, "network changes", entry);
-      case Event.Called called when isShown(called.operation()) ->
-          line(Kind.OPERATION, "calls", entry);
-      case Event.Returned returned when isShown(returned.operation()) ->
-          line(Kind.OPERATION, "returns", entry);
-      case Event.Abandoned(int operation) when isShown(operation) ->
-          line(Kind.OPERATION, "returns", entry);
-      case Event.Applied _ when conflict.filter(some -> some.involves(entry)).isPresent() ->
-          line(Kind.APPLY, "applied commands", entry);
-      case Event.Saved saved when saved.hasNewSnapshot() -> line(Kind.SNAPSHOT, "snapshots", entry);
-      case Event.SnapshotApplied _ -> line(Kind.SNAPSHOT, "snapshots", entry);
-      case Event.Annotated _ -> line(Kind.NOTE, "annotations", entry);
-      case Event.PeriodicTaskFailed _, Event.Threw _ -> line(Kind.NOTE, "failures", entry);
-      // The report begins with the message.
-      case Event.Failed _ -> Optional.of(line(Kind.FAILURE, "failures", entry, "FAILED"));
-      case Event event when Timeline.isFailure(event) -> line(Kind.FAILURE, "failures", entry);
-      default -> Optional.empty();
-    };
-  }
-
-  private Optional<Line> line(Kind kind, String label, RecordedEvent entry) {
-    boolean isPending =
-        entry.event() instanceof Event.Called called
-            && timeline.index.call(called.operation()).flatMap(Call::end).isEmpty();
-    String what = formatter.describe(entry) + (isPending ? " (has not returned)" : "");
-    return Optional.of(line(kind, label, entry, what));
-  }
-
-  private Line line(Kind kind, String label, RecordedEvent entry, String what) {
-    return new Line(kind, label, OneLine.of(new TextLog(formatter).line(entry, what), COLUMNS));
   }
 
   private static List<Line> collapseSeries(List<Line> lines) {
@@ -229,9 +216,11 @@ final class LastEvents {
       while (end < lines.size() && lines.get(end).kind() == kind) {
         end++;
       }
-      if (end - first > kind.maxLines) {
+      if (end - first > (kind.hasPriority() ? MAX_PRIORITY_SERIES : MAX_SERIES)) {
+        String label = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        String count = "… %d more %s".formatted(end - first - 2, label);
         collapsed.add(lines.get(first));
-        collapsed.add(countLine(lines.subList(first + 1, end - 1)));
+        collapsed.add(new Line(kind, TextLog.indentToEventColumn(count)));
         collapsed.add(lines.get(end - 1));
       } else {
         collapsed.addAll(lines.subList(first, end));
@@ -241,21 +230,15 @@ final class LastEvents {
     return collapsed;
   }
 
-  private static Line countLine(List<Line> similar) {
-    String labels =
-        similar.stream().map(Line::label).distinct().sorted().collect(Collectors.joining(" and "));
-    String text = TextLog.indentToEventColumn("… %d more %s".formatted(similar.size(), labels));
-    return new Line(similar.getFirst().kind(), labels, text);
-  }
-
   // Keeps the newest lines, but reserves up to half of the room for priority lines of any age.
-  private static List<String> newest(List<Line> lines, int maxLines) {
-    long priorityLines = lines.stream().filter(Line::hasPriority).count();
+  private static List<String> select(Stream<Line> relevant, int maxLines) {
+    List<Line> lines = collapseSeries(relevant.toList());
+    long priorityLines = lines.stream().filter(it -> it.kind.hasPriority()).count();
     long reserved = Math.min(priorityLines, maxLines / 2);
     long unreserved = maxLines - reserved;
     Deque<String> newest = new ArrayDeque<>();
     for (Line line : lines.reversed()) {
-      if (line.hasPriority() && reserved > 0) {
+      if (line.kind.hasPriority() && reserved > 0) {
         reserved--;
         newest.addFirst(line.text());
       } else if (unreserved > 0) {

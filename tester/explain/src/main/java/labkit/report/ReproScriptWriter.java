@@ -17,7 +17,6 @@ import labkit.index.Call;
 import labkit.index.Rpc;
 import labkit.script.ScriptCommand;
 import labkit.timeline.RunSummary;
-import labkit.timeline.ServerState;
 import labkit.timeline.Timeline;
 
 /**
@@ -119,8 +118,8 @@ public final class ReproScriptWriter {
   }
 
   private void addElectionIfWon(RecordedEvent entry, int server) {
-    ServerState now = timeline.states().after(entry).orElseThrow();
-    if (now.isLeader() && !now.hasSameRoleAndTerm(timeline.states().before(entry).orElseThrow())) {
+    if (timeline.states().hasNewRoleOrTerm(entry)
+        && timeline.states().after(entry).orElseThrow().isLeader()) {
       names.server(server).ifPresent(name -> lines.addElection(entry.nanos(), "try elect " + name));
     }
   }

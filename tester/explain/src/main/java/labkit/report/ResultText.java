@@ -1,7 +1,6 @@
 package labkit.report;
 
 import java.util.Optional;
-import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.Violation;
@@ -27,18 +26,14 @@ public final class ResultText {
   }
 
   private static String cause(Timeline timeline, RunSummary summary) {
-    return switch (Cause.of(timeline)) {
-      case Cause.Violated it -> it.violation().line();
-      case Cause.NotLinearizable it -> describeNotLinearizable(it.verdict());
-      case Cause.Thrown it -> it.label();
-      default ->
-          Stream.concat(
-                  Stream.of(summary.reason()),
-                  timeline.events(Event.Failed.class).map(Event.Failed::message))
-              .flatMap(it -> firstLine(it).stream())
-              .findFirst()
-              .orElse("failed");
-    };
+
+    return Cause.of(timeline)
+        .filter(it -> !it.isInTestsMessage())
+        .map(it -> it.asViolation().map(Violation::line).orElse(it.headline()))
+        .or(() -> firstLine(summary.reason()))
+        .or(() ->
+            timeline.events(Event.Failed.class).findFirst().flatMap(it -> firstLine(it.message())))
+        .orElse("failed");
   }
 
   public static String describeNotLinearizable(Event.NotLinearizable result) {

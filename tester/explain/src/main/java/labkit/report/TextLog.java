@@ -8,7 +8,6 @@ import java.util.Optional;
 import labkit.events.DroppedEvents;
 import labkit.events.Event;
 import labkit.events.FieldChange;
-import labkit.events.FieldHistory;
 import labkit.events.LogLine;
 import labkit.events.MessageDetail;
 import labkit.events.OneLine;
@@ -16,6 +15,7 @@ import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 import labkit.events.ThreadSentence;
 import labkit.timeline.EventFormatter;
+import labkit.timeline.FieldHistory;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ServerState;
 import labkit.timeline.ServerStates;
@@ -55,7 +55,7 @@ public final class TextLog {
       throws IOException {
     TextLog log = new TextLog(new EventFormatter(timeline, detailLevel.maxLength()));
     writeHeader(out, timeline, summary);
-    FieldHistory fields = timeline.recording().log().details().fieldHistory();
+    FieldHistory fields = FieldHistory.of(timeline.recording().log());
     Deque<FieldChange> changes = new ArrayDeque<>(fields.numberedChanges());
     for (RecordedEvent entry : timeline.entries()) {
       while (!changes.isEmpty() && changes.getFirst().afterEvent() < entry.number()) {
@@ -134,7 +134,7 @@ public final class TextLog {
     for (String note : DroppedEvents.notes(recording.log())) {
       writeComment(out, note);
     }
-    for (String note : recording.log().details().fieldHistory().notes()) {
+    for (String note : FieldHistory.of(recording.log()).notes()) {
       writeComment(out, note);
     }
     writeComment(out, "time     who  term role      event (#: an RPC, op: a client operation)");

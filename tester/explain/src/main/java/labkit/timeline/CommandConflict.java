@@ -41,10 +41,6 @@ public record CommandConflict(
         replication(timeline, event));
   }
 
-  public long secondApplyNanos() {
-    return secondApply.orElse(entry).nanos();
-  }
-
   /** Whether this event applies one of the two commands. */
   public boolean involves(RecordedEvent apply) {
     // Compare event numbers, since equals would call the student's code for the commands.

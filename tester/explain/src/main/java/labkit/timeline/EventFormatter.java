@@ -103,8 +103,7 @@ public record EventFormatter(Timeline timeline, int maxJsonLength) {
       case Event.StateObserved(int _, int term, boolean isLeader) ->
           "getState: term " + term + (isLeader ? ", leader" : ", not leader");
       case Event.Annotated(int _, String text) -> "note: " + OneLine.of(text);
-      case Event.PeriodicTaskFailed(int _, String exception) ->
-          "a periodic task stopped: " + exception;
+      case Event.PeriodicTaskFailed it -> "a periodic task stopped: " + it.exception();
       case Event.Threw it -> "threw " + it.exception();
       case Event.Logged(int _, String topic, String text) -> LogLine.topicAndText(topic, text);
       case Event.PartitionChanged partition ->

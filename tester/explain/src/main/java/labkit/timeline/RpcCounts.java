@@ -36,34 +36,24 @@ public record RpcCounts(List<Rpc> rpcs) {
             timeline.rpcs().stream().filter(rpc -> rpc.start.nanos() <= endNanos).toList()));
   }
 
-  /** The counts in one line: {@code appendEntries 80: S0->S1 40, S0->S2 40; busiest 0.1 s: ...}. */
-  public String line() {
-    return String.join("; ", describeByKind(rpcs))
-        + busiestSlot().map(burst -> "; " + describeBurst(burst)).orElse("");
-  }
-
-  /** A line for each kind of RPC, and one for the busiest tenth of a second. */
+  /** A line for each kind of RPC, and one for the earliest of the busiest tenths of a second. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>(describeByKind(rpcs));
-    busiestSlot()
-        .map(burst -> describeBurst(burst) + ": " + String.join("; ", describeByKind(burst)))
-        .ifPresent(lines::add);
+    largestGroupsFirst(rpcs, RpcCounts::slotOf).stream()
+        .limit(1)
+        .forEach(burst ->
+            lines.add(
+                String.format(
+                    Locale.ROOT,
+                    "busiest 0.1 s: %,d RPCs starting at %.1f s: %s",
+                    burst.size(),
+                    slotOf(burst.getFirst()) / 10.0,
+                    String.join("; ", describeByKind(burst)))));
     return lines;
-  }
-
-  private static String describeBurst(List<Rpc> burst) {
-    double start = slotOf(burst.getFirst()) / 10.0;
-    return String.format(
-        Locale.ROOT, "busiest 0.1 s: %,d RPCs starting at %.1f s", burst.size(), start);
   }
 
   private static long slotOf(Rpc rpc) {
     return rpc.start.nanos() / SLOT_NANOS;
-  }
-
-  /** The RPCs in the busiest slot, or in the earliest such slot if there is a tie. */
-  private Optional<List<Rpc>> busiestSlot() {
-    return largestGroupsFirst(rpcs, RpcCounts::slotOf).stream().findFirst();
   }
 
   private static List<String> describeByKind(List<Rpc> selected) {

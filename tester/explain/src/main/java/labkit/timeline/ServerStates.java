@@ -80,6 +80,12 @@ public final class ServerStates {
     return after(entry).flatMap(now -> describe.apply(now, before(entry).orElseThrow()));
   }
 
+  public boolean hasNewRoleOrTerm(RecordedEvent entry) {
+    return after(entry)
+        .filter(it -> !it.hasSameRoleAndTerm(before(entry).orElseThrow()))
+        .isPresent();
+  }
+
   /** Whether the server's group replicates a log. */
   public boolean hasLog(int server) {
     return !groupsWithoutLog.contains(ServerId.groupOf(server));

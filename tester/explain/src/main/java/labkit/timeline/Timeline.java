@@ -116,6 +116,11 @@ public final class Timeline {
     return (int) entries.stream().takeWhile(it -> it.nanos() <= nanos).count() - 1;
   }
 
+  /** The last event at or before this time, or else the first one. */
+  public RecordedEvent entryAt(long nanos) {
+    return entries.get(Math.max(0, indexAt(nanos)));
+  }
+
   public long endNanos() {
     return entries.isEmpty() ? 0 : entries.getLast().nanos();
   }
@@ -126,6 +131,38 @@ public final class Timeline {
 
   public Optional<RecordedEvent> failure() {
     return failure;
+  }
+
+  /** When the run failed, or else ended. */
+  public long failureNanos() {
+    return failure.map(RecordedEvent::nanos).orElse(endNanos());
+  }
+
+  /**
+   * The time of the last progress before the failure: a change of role or term, a start, a crash, a
+   * partition, an apply, or a reply to anything but a heartbeat.
+   */
+  public long lastProgressNanos() {
+    return untilFailure().reversed().stream()
+        .filter(it -> isProgress(it.event()) || states().hasNewRoleOrTerm(it))
+        .findFirst()
+        .map(RecordedEvent::nanos)
+        .orElse(0L);
+  }
+
+  private boolean isProgress(Event event) {
+    return switch (event) {
+      case Event.Started _,
+          Event.Crashed _,
+          Event.Exited _,
+          Event.PartitionChanged _,
+          Event.Applied _,
+          Event.SnapshotApplied _ ->
+          true;
+      case Event.Answered _, Event.Arrived _ ->
+          rpcOf(event).filter(rpc -> !rpc.request().isHeartbeat()).isPresent();
+      default -> false;
+    };
   }
 
   /** The invariant violation that best explains the failure, if the monitors found any. */
@@ -244,6 +281,19 @@ public final class Timeline {
       }
     }
     return numbers;
+  }
+
+  /** Whether the test narrates this event, or changes its clients or groups with it. */
+  public static boolean isTestStep(Event event) {
+    return switch (event) {
+      case Event.Step _,
+          Event.ScriptLine _,
+          Event.ClientReachChanged _,
+          Event.GroupAdded _,
+          Event.GroupRemoved _ ->
+          true;
+      default -> false;
+    };
   }
 
   public static boolean isFailure(Event event) {

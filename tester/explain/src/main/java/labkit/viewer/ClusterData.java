@@ -2,11 +2,18 @@ package labkit.viewer;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import labkit.events.Harm;
+import labkit.events.OneLine;
+import labkit.events.Violation;
+import labkit.events.ViolationKind;
+import labkit.report.Cause;
 import labkit.timeline.LogCommands;
 import labkit.timeline.LogTable;
 import labkit.timeline.ServerRole;
 import labkit.timeline.ServerState;
+import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,5 +125,56 @@ public record ClusterData(
       List<Integer> indexes,
       int shard,
       boolean isEarlyCommit,
-      boolean isFailure) {}
+      boolean isFailure) {
+
+    /** The violations in which a server treats an uncommitted entry as committed. */
+    private static final Set<ViolationKind> EARLY_COMMITS =
+        Set.of(
+            ViolationKind.APPLIED_UNCOMMITTED,
+            ViolationKind.COMMITTED_TOO_EARLY,
+            ViolationKind.COMMITTED_OLD_TERM_ENTRY,
+            ViolationKind.COMMITTED_WITH_STALE_REPLY,
+            ViolationKind.COMMITTED_BEFORE_SENDING);
+
+    private static final int MAX_INDEXES = 3;
+    private static final int MAX_EVIDENCE_LINES = 4;
+    private static final int MAX_TEXT_LENGTH = 600;
+
+    static Problem of(Timeline timeline, Cause cause) {
+      Optional<Violation> violation = cause.asViolation();
+      // Show the logs just before a Log Matching violation. Once the follower has accepted the
+      // request, its log is inferred to match the leader's, which hides the bug.
+      boolean isHiddenAfterward =
+          violation.filter(it -> it.kind() == ViolationKind.LOG_MATCHING).isPresent();
+      return new Problem(
+          timeline.indexAt(cause.nanos() - (isHiddenAfterward ? 1 : 0)),
+          cause.nanos() / 1000,
+          switch (cause.kind()) {
+            case VIOLATION -> labelOf(violation.orElseThrow());
+            case DEADLOCK -> "Deadlock";
+            case EXCEPTION -> "Exception";
+            case NOT_LINEARIZABLE, CONFLICT, APPLIED_ENTRY -> "First violation";
+          },
+          OneLine.of(cause.headline(), MAX_TEXT_LENGTH),
+          cause.evidence().stream()
+              .limit(MAX_EVIDENCE_LINES)
+              .map(it -> OneLine.of(it, MAX_TEXT_LENGTH))
+              .toList(),
+          cause.servers(),
+          cause.indexes().stream().limit(MAX_INDEXES).toList(),
+          violation.map(Violation::shard).orElse(Violation.NO_SHARD),
+          violation.map(Violation::kind).filter(EARLY_COMMITS::contains).isPresent(),
+          /* isFailure= */ violation.isEmpty()
+              && cause.kind() != Cause.Kind.CONFLICT
+              && cause.kind() != Cause.Kind.APPLIED_ENTRY);
+    }
+
+    /** A label also stands alone in the list of steps, followed by the time at which it began. */
+    private static String labelOf(Violation violation) {
+      if (violation.certainty() != Violation.Certainty.OBSERVED) {
+        return violation.certainty().heading;
+      }
+      return violation.harm() == Harm.TIME ? "Start of the slowness" : "Start of the hang";
+    }
+  }
 }

@@ -82,13 +82,8 @@ final class ClusterSteps {
       case Event.Step _ when entry.micros() < SAME_INSTANT_MICROS -> null;
       // This change only reflects a crash, which has its own step.
       case Event.PartitionChanged _ when timeline.isPartitionEndedByCrash(entry) -> null;
-      case Event.PartitionChanged _,
-          Event.Step _,
-          Event.ClientReachChanged _,
-          Event.GroupAdded _,
-          Event.GroupRemoved _ ->
-          formatter.describe(entry.event());
-      default -> null;
+      case Event.PartitionChanged it -> formatter.describe(it);
+      case Event event -> Timeline.isTestStep(event) ? formatter.describe(event) : null;
     };
   }
 

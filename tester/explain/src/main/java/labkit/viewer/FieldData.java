@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.FieldChange;
-import labkit.events.FieldHistory;
+import labkit.timeline.FieldHistory;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,10 +15,10 @@ import labkit.events.RecordedRun;
 import labkit.events.Report;
 import labkit.index.Call;
 import labkit.index.Rpc;
-import labkit.report.Cause;
 import labkit.report.ReproScript;
 import labkit.report.ResultText;
 import labkit.timeline.EventFormatter;
+import labkit.timeline.FieldHistory;
 import labkit.timeline.FirstDifference;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.RunSummary;
@@ -50,9 +50,7 @@ record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
   /** Also includes a similar passing run for comparison, and the script that reproduces the run. */
   PageData build(RunSummary summary, Optional<SimilarRun> similar, Optional<ReproScript> script) {
     ServiceHistory service = new ServiceHistory(timeline);
-    Cause cause = Cause.of(timeline);
-    Optional<Call> guilty = new GuiltyOperation(timeline, service.wrongResults()).find(cause);
-    PageFocus focus = new PageFocus(timeline, cause, servers, guilty);
+    PageFocus focus = new PageFocus(timeline, service.wrongResults());
     RecordedRun recording = timeline.recording();
     List<Operation> operations =
         timeline.calls().stream().map(call -> operation(call, service.names())).toList();
@@ -84,9 +82,9 @@ record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
         PageBands.of(timeline),
         testSteps,
         new ClusterHistory(timeline)
-            .toData(thinning, ClusterProblem.of(timeline, cause, focus.causeMicros())),
-        service.toData(rpcs, guilty),
-        FieldData.of(recording.log().details().fieldHistory()),
+            .toData(thinning, focus.cause.map(it -> ClusterData.Problem.of(timeline, it))),
+        service.toData(rpcs, focus.guilty),
+        FieldData.of(FieldHistory.of(recording.log())),
         thinning.notes(),
         similar.flatMap(other -> comparison(other, summary)).orElse(null));
   }
@@ -151,16 +149,13 @@ record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
       switch (entry.event()) {
         case Event.Step(String what, Event.StepResult result) ->
             steps.add(new Check(atMicros, OneLine.of(what), result, null));
-        case Event.GroupAdded _,
-            Event.GroupRemoved _,
-            Event.ClientReachChanged _,
-            Event.ScriptLine _ -> {
-          String text = formatter.describe(entry.event());
-          steps.add(new Check(atMicros, text, Event.StepResult.NONE, null));
-        }
+        case Event event when Timeline.isTestStep(event) ->
+            steps.add(new Check(atMicros, formatter.describe(event), Event.StepResult.NONE, null));
         case Event.Failed(String why) -> {
           String counts =
-              RpcCounts.ifLimitExceeded(timeline).map(it -> ": " + it.line()).orElse("");
+              RpcCounts.ifLimitExceeded(timeline)
+                  .map(it -> ": " + String.join("; ", it.lines()))
+                  .orElse("");
           steps.add(failedStep(atMicros, ResultText.firstLine(why).orElse("failed") + counts, why));
         }
         case Event.NotLinearizable verdict -> {

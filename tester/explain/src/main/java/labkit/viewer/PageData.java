@@ -5,11 +5,14 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonSerializer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.RecordedRun;
 import labkit.events.Report;
 import labkit.messages.RaftMessage;
 import labkit.report.ReproScript;
+import labkit.timeline.CodeTrace;
 import labkit.timeline.FirstDifference;
 import labkit.timeline.LogTable;
 import labkit.timeline.RunSummary;
@@ -27,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * the servers' states and logs over time, {@code service} follows the operations through those
  * logs, {@code recorded} has the solution's own fields, {@code notes} say what was omitted, and
  * {@code beside} is a run that is shown next to this one. The solution's code is not here, but in
- * {@link PageCode}.
+ * {@link Code}.
  */
 public record PageData(
     Run run,
@@ -241,6 +244,22 @@ public record PageData(
 
   /** An action or check in the test's lane. {@code more} has further details, or is null. */
   public record Check(long atMicros, String text, Event.StepResult result, @Nullable String more) {}
+
+  /**
+   * Everything that reveals the solution: the report with the lines that it quotes, and the steps.
+   */
+  record Code(List<Report.Line> lines, @Nullable CodeTrace trace) {
+    /** Empty if the page would gain nothing from it. */
+    static Optional<Code> of(RecordedRun run, Report report) {
+      CodeTrace trace = run.log().details().attachment(CodeTrace.class).orElse(null);
+      return Optional.of(new Code(PageVerdict.linesOf(report), trace))
+          .filter(_ -> trace != null || !report.equals(report.withoutCode()));
+    }
+
+    String toJson() {
+      return GSON.toJson(this);
+    }
+  }
 
   String toJson() {
     return GSON.toJson(this);

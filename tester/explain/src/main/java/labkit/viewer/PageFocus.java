@@ -1,52 +1,68 @@
 package labkit.viewer;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
+import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import labkit.index.Call;
+import labkit.index.Lifetime;
 import labkit.index.Rpc;
 import labkit.report.Cause;
+import labkit.report.RpcsBehind;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RpcCounts;
-import labkit.timeline.ServerRole;
 import labkit.timeline.Timeline;
-import labkit.viewer.PageData.Phase;
+import labkit.timeline.service.ServiceData.WrongResult;
+import org.apache.commons.lang3.LongRange;
 
 /**
  * Chooses the time range that the timeline opens at and what it highlights: the cause of the
  * failure, as far as that is known.
  */
 final class PageFocus {
+  private static final long MILLISECOND = 1_000_000;
+  private static final long SECOND = 1000 * MILLISECOND;
 
-  private static final long NANOS_PER_MICRO = 1000;
-  private static final long NANOS_PER_MILLISECOND = 1_000_000;
-  private static final long NANOS_PER_SECOND = 1000 * NANOS_PER_MILLISECOND;
+  /** A shorter range would be hard to read. */
+  private static final long MIN_RANGE_NANOS = 20 * MILLISECOND;
 
-  // How much time to show before and after each kind of cause. A suspicion is a violation that is
-  // likely but not certain, a stall is a period without progress, and a conflict is two commands
-  // applied at one index.
-  private static final long MIN_RANGE_NANOS = 20 * NANOS_PER_MILLISECOND;
-  private static final long BEFORE_FAILURE_NANOS = 1500 * NANOS_PER_MILLISECOND;
-  private static final long BEFORE_STALL_NANOS = NANOS_PER_SECOND;
-  private static final long AFTER_STALL_NANOS = 500 * NANOS_PER_MILLISECOND;
-  private static final long BEFORE_PENDING_CALL_NANOS = 100 * NANOS_PER_MILLISECOND;
-  private static final long RANGE_IF_PASSED_NANOS = 5 * NANOS_PER_SECOND;
-  private static final long BEFORE_CONFLICT_NANOS = 200 * NANOS_PER_MILLISECOND;
-  private static final long BEFORE_VIOLATION_NANOS = 250 * NANOS_PER_MILLISECOND;
-  private static final long BEFORE_MESSAGE_NANOS = 50 * NANOS_PER_MILLISECOND;
-  private static final long MIN_AFTER_VIOLATION_NANOS = 120 * NANOS_PER_MILLISECOND;
-  private static final long MAX_CONFLICT_SPAN_NANOS = 10 * NANOS_PER_SECOND;
-  private static final long MAX_LEAD_UP_NANOS = 2 * NANOS_PER_SECOND;
-  private static final long MAX_AFTER_VIOLATION_NANOS = 500 * NANOS_PER_MILLISECOND;
-  private static final long RECENT_CALL_NANOS = 5 * NANOS_PER_SECOND;
-  private static final long BEFORE_SUSPICION_NANOS = 1500 * NANOS_PER_MILLISECOND;
+  private static final long RANGE_IF_PASSED_NANOS = 5 * SECOND;
+
+  // How much time to show before a cause. If messages show it, a short range shows them best.
+  private static final long BEFORE_MESSAGE_NANOS = 50 * MILLISECOND;
+  private static final long BEFORE_CAUSE_NANOS = 250 * MILLISECOND;
+  private static final long BEFORE_UNCERTAIN_CAUSE_NANOS = 1500 * MILLISECOND;
+
+  // The time after it grows with the time that it took to detect.
+  private static final long MIN_AFTER_CAUSE_NANOS = 120 * MILLISECOND;
+  private static final long MAX_AFTER_CAUSE_NANOS = 500 * MILLISECOND;
+
+  /** Anything that happened longer before the cause stays out of view. */
+  private static final long MAX_LEAD_UP_NANOS = 2 * SECOND;
+
+  private static final long RECENT_CALL_NANOS = 5 * SECOND;
+  private static final long BEFORE_CALL_NANOS = 100 * MILLISECOND;
+
+  /** Any test can fail while some call is under way, so only a long wait points to that call. */
+  private static final long MIN_WAIT_NANOS = 900 * MILLISECOND;
+
+  // The margin on each side of a proof grows with its length, up to a limit.
+  private static final double MARGIN_FRACTION = 0.3;
+  private static final long MAX_MARGIN_NANOS = 600 * MILLISECOND;
+
+  private static final long NEAR_CAUSE_MICROS = 20_000;
 
   /** If more operations are pending, their messages would overlap, so none are highlighted. */
   private static final int MAX_HIGHLIGHTED_CALLS = 2;
@@ -55,71 +71,42 @@ final class PageFocus {
   private static final int MAX_RPCS_PER_CALL = 30;
 
   private static final int MAX_LABEL_LENGTH = 80;
-  private static final int ELECTIONS_SHOWN = 3;
-  private static final long NO_CAUSE = -1;
-  private static final long NEAR_CAUSE_MICROS = 20_000;
 
-  // The margin on each side of a range grows with its length, up to a limit.
-  private static final double MARGIN_FRACTION = 0.3;
-  private static final long MAX_MARGIN_NANOS = 600 * NANOS_PER_MILLISECOND;
+  final Optional<Cause> cause;
+
+  /** The operation whose story the page opens with. */
+  final Optional<Call> guilty;
+
+  final long fromMicros;
+  final long toMicros;
 
   private final Timeline timeline;
   private final List<Call> nonLinearizable;
-  private final Optional<Call> guilty;
-
-  private long fromMicros;
-  private long toMicros;
+  private final LongSummaryStatistics shownNanos = new LongSummaryStatistics();
   private List<Call> blockedCalls = List.of(); // pending at the failure
-  private long causeMicros = NO_CAUSE;
-  private String sharedKey = ""; // the key of the non-linearizable calls, if they all use one
 
   /** The highlighted RPCs and their labels. An empty label makes the page show only the reply. */
   private final Map<Rpc, String> rpcLabels = new LinkedHashMap<>();
 
-  /** {@code guilty} is the operation whose story the page opens with, if any. */
-  PageFocus(Timeline timeline, Cause cause, PageServers servers, Optional<Call> guilty) {
-    this.guilty = guilty;
+  PageFocus(Timeline timeline, List<WrongResult> wrongResults) {
     this.timeline = timeline;
+    cause = Cause.of(timeline);
     nonLinearizable = timeline.nonLinearizableCalls();
+    guilty = guiltyCall(wrongResults);
+    nonLinearizable.forEach(this::highlightRpcsOf);
+    if (cause.isEmpty()) {
+      focusOnEnd();
+    } else if (cause.get().kind() != Cause.Kind.NOT_LINEARIZABLE || nonLinearizable.isEmpty()) {
+      focusOn(cause.get());
+    }
     if (!nonLinearizable.isEmpty()) {
-      focusOnNonLinearizable();
+      focusOnProof();
     }
-    switch (cause) {
-      case Cause.Violated it -> focusOn(FirstProblem.of(timeline, it.violation()));
-      case Cause.Deadlock it -> focusOn(FirstProblem.of(timeline, it.warning()));
-      case Cause.Thrown it -> focusOn(FirstProblem.of(timeline, it));
-      case Cause.Conflict it -> focusOn(it.conflict());
-      case Cause.NotLinearizable _ when !nonLinearizable.isEmpty() -> {}
-      case Cause.NotLinearizable _, Cause.Unknown _ -> focusWithoutKnownCause(servers);
-    }
-    if (guilty.isPresent() && guilty.get().end().isPresent()) { // show the whole operation
-      fromMicros = Math.min(fromMicros, guilty.get().start.micros());
-      toMicros = Math.max(toMicros, guilty.get().endNanos() / NANOS_PER_MICRO);
-    }
-  }
-
-  private void focusWithoutKnownCause(PageServers servers) {
-    Optional<RecordedEvent> failure = timeline.failure();
-    if (failure.isEmpty()) {
-      setRange(timeline.endNanos() - RANGE_IF_PASSED_NANOS, timeline.endNanos());
-    } else if (RpcCounts.ifLimitExceeded(timeline).isPresent()) {
-      setRange(0, failure.get().nanos());
-    } else {
-      focusBeforeFailure(failure.get().nanos(), servers);
-    }
-  }
-
-  /** When something first went wrong; negative if that is unknown. */
-  long causeMicros() {
-    return causeMicros;
-  }
-
-  long fromMicros() {
-    return fromMicros;
-  }
-
-  long toMicros() {
-    return toMicros;
+    guilty.ifPresent(call -> call.end().ifPresent(end -> show(call.start.nanos(), end.nanos())));
+    long padding = Math.max(0, MIN_RANGE_NANOS - (shownNanos.getMax() - shownNanos.getMin())) / 2;
+    long fromNanos = Math.max(0, shownNanos.getMin() - padding);
+    fromMicros = fromNanos / 1000;
+    toMicros = Math.max(shownNanos.getMax() + padding, fromNanos + MIN_RANGE_NANOS) / 1000;
   }
 
   /** How far a time is outside the chosen range; 0 if it is inside. */
@@ -129,7 +116,9 @@ final class PageFocus {
 
   /** Whether this time is so close to the cause that the page must show every event there. */
   boolean isNearCause(long micros) {
-    return causeMicros != NO_CAUSE && Math.abs(micros - causeMicros) <= NEAR_CAUSE_MICROS;
+    return cause
+        .filter(it -> Math.abs(micros - it.nanos() / 1000) <= NEAR_CAUSE_MICROS)
+        .isPresent();
   }
 
   /** Whether the RPC is highlighted, or is an attempt of an operation that the failure is about. */
@@ -141,175 +130,157 @@ final class PageFocus {
 
   /** {@code shown} lists the RPCs on the timeline, to which the result's indexes refer. */
   PageData.Focus toData(List<Rpc> shown) {
+    List<String> keys = nonLinearizable.stream().map(it -> it.called.key()).distinct().toList();
+    List<Integer> messages =
+        IntStream.range(0, shown.size())
+            .filter(i -> rpcLabels.containsKey(shown.get(i)))
+            .boxed()
+            .toList();
     return new PageData.Focus(
         fromMicros,
         toMicros,
         nonLinearizable.stream().map(it -> it.position).sorted().toList(),
         blockedCalls.stream().map(it -> it.position).toList(),
-        sharedKey,
-        IntStream.range(0, shown.size())
-            .filter(i -> rpcLabels.containsKey(shown.get(i)))
-            .boxed()
-            .toList(),
-        shown.stream()
-            .map(rpcLabels::get)
-            .filter(Objects::nonNull)
-            .map(it -> OneLine.of(it, MAX_LABEL_LENGTH))
+        keys.size() == 1 ? EventFormatter.shortenKey(keys.getFirst()) : "",
+        messages,
+        messages.stream()
+            .map(i -> OneLine.of(rpcLabels.getOrDefault(shown.get(i), ""), MAX_LABEL_LENGTH))
             .toList(),
         RpcCounts.ifLimitExceeded(timeline).isPresent());
   }
 
-  // ---- An invariant violation, a deadlock or an exception
+  // ---- The range
 
-  private void focusOn(FirstProblem problem) {
-    long nanos = problem.sinceNanos();
-    // If messages show the cause, a shorter range shows them more clearly.
-    long beforeNanos = problem.messages().isEmpty() ? BEFORE_VIOLATION_NANOS : BEFORE_MESSAGE_NANOS;
-    boolean wasDetectedLater = problem.detectedNanos() > nanos;
-    long beginNanos =
-        nanos - (problem.isSure() || wasDetectedLater ? beforeNanos : BEFORE_SUSPICION_NANOS);
-    problem.messages().forEach(rpc -> rpcLabels.put(rpc, rpc.request().describeFully()));
+  private void show(long fromNanos, long toNanos) {
+    shownNanos.accept(fromNanos);
+    shownNanos.accept(toNanos);
+  }
+
+  private void focusOn(Cause known) {
+    long nanos = known.nanos();
+    long detectedNanos = known.asViolation().map(Violation::nanos).orElse(nanos);
+    Set<Rpc> messages = RpcsBehind.of(timeline, known);
+    messages.forEach(rpc -> rpcLabels.put(rpc, rpc.request().describeFully()));
+    List<RecordedEvent> leadUp = new ArrayList<>();
     CommandConflict.of(timeline)
-        .ifPresent(
-            it -> it.replication().forEach(rpc -> rpcLabels.putIfAbsent(rpc, it.describe(rpc))));
-    for (Rpc rpc : rpcLabels.keySet()) {
-      long leadUpNanos = rpc.start.nanos() - BEFORE_MESSAGE_NANOS;
-      if (nanos - leadUpNanos <= MAX_LEAD_UP_NANOS) {
-        beginNanos = Math.min(beginNanos, leadUpNanos);
-      }
+        .ifPresent(it -> {
+          it.replication().forEach(rpc -> rpcLabels.putIfAbsent(rpc, it.describe(rpc)));
+          it.firstApply().ifPresent(leadUp::add);
+        });
+    rpcLabels.keySet().forEach(it -> leadUp.add(it.start));
+    // A server may have lost state in a restart.
+    known.culprits().stream()
+        .map(server -> timeline.index.serverAt(server, timeline.entryAt(nanos)))
+        .filter(Lifetime::isRestart)
+        .forEach(it -> it.start().ifPresent(leadUp::add));
+    leadUp.stream()
+        .filter(it -> nanos - it.nanos() <= MAX_LEAD_UP_NANOS)
+        .forEach(it -> show(Math.min(nanos, it.nanos() - BEFORE_MESSAGE_NANOS), nanos));
+
+    long before = messages.isEmpty() ? BEFORE_CAUSE_NANOS : BEFORE_MESSAGE_NANOS;
+    if (detectedNanos == nanos && known.asViolation().filter(it -> !it.isSure()).isPresent()) {
+      before = BEFORE_UNCERTAIN_CAUSE_NANOS;
     }
-    // Include recent restarts, because a server may have lost state in one.
-    for (RecordedEvent restart : problem.recentRestarts(timeline)) {
-      if (nanos - restart.nanos() <= MAX_LEAD_UP_NANOS / 2) {
-        beginNanos = Math.min(beginNanos, restart.nanos() - BEFORE_MESSAGE_NANOS);
-      }
-    }
-    long afterNanos =
-        Math.clamp(
-            problem.detectedNanos() - nanos, MIN_AFTER_VIOLATION_NANOS, MAX_AFTER_VIOLATION_NANOS);
-    long endNanos = Math.max(nanos, Math.min(nanos + afterNanos, timeline.endNanos()));
-    // Keep any non-linearizable operations in view, unless the violation came long before them.
-    long unionFromNanos = Math.min(fromMicros * NANOS_PER_MICRO, beginNanos);
-    long unionToNanos = Math.max(toMicros * NANOS_PER_MICRO, endNanos);
-    long gapNanos = fromMicros * NANOS_PER_MICRO - endNanos;
-    if (!nonLinearizable.isEmpty() && gapNanos <= MAX_LEAD_UP_NANOS) {
-      setRange(unionFromNanos, unionToNanos);
-    } else {
-      setRange(beginNanos, endNanos);
-    }
-    causeMicros = nanos / NANOS_PER_MICRO;
-    Optional<RecordedEvent> failure = timeline.failure();
-    if (nonLinearizable.isEmpty() && failure.isPresent()) {
-      blockedCalls = recentPendingCalls(endNanos, failure.get().nanos());
+    long after = Math.clamp(detectedNanos - nanos, MIN_AFTER_CAUSE_NANOS, MAX_AFTER_CAUSE_NANOS);
+    show(nanos - before, Math.min(nanos + after, timeline.endNanos()));
+    if (nonLinearizable.isEmpty() && timeline.failure().isPresent()) {
+      blockedCalls = recentPendingCalls();
     }
   }
 
-  // ---- A non-linearizable history
-
-  private void focusOnNonLinearizable() {
-    long firstNanos = Long.MAX_VALUE;
-    long lastNanos = 0;
-    for (Call call : nonLinearizable) {
-      firstNanos = Math.min(firstNanos, call.start.nanos());
-      lastNanos = Math.max(lastNanos, call.end().orElse(call.start).nanos());
-      highlightRpcsOf(call);
+  /** Adds the operations that are not linearizable, unless their cause came long before them. */
+  private void focusOnProof() {
+    LongSummaryStatistics proof =
+        nonLinearizable.stream()
+            .flatMap(it -> Stream.of(it.start, it.end().orElse(it.start)))
+            .collect(Collectors.summarizingLong(RecordedEvent::nanos));
+    long margin =
+        Math.min(Math.round((proof.getMax() - proof.getMin()) * MARGIN_FRACTION), MAX_MARGIN_NANOS);
+    if (shownNanos.getCount() == 0
+        || proof.getMin() - margin - shownNanos.getMax() <= MAX_LEAD_UP_NANOS) {
+      show(proof.getMin() - margin, proof.getMax() + margin);
     }
-    long marginNanos = marginNanos(lastNanos - firstNanos);
-    setRange(firstNanos - marginNanos, lastNanos + marginNanos);
-    causeMicros = lastNanos / NANOS_PER_MICRO;
-    List<String> keys = nonLinearizable.stream().map(it -> it.called.key()).distinct().toList();
-    sharedKey = keys.size() == 1 ? EventFormatter.shortenKey(keys.getFirst()) : "";
+  }
+
+  /** Without a known cause, shows the last moments in which anything happened. */
+  private void focusOnEnd() {
+    long endNanos = timeline.failureNanos();
+    if (timeline.failure().isEmpty()) {
+      show(endNanos - RANGE_IF_PASSED_NANOS, endNanos);
+    } else if (RpcCounts.ifLimitExceeded(timeline).isPresent()) {
+      show(0, endNanos);
+    } else {
+      long progressNanos = timeline.lastProgressNanos();
+      boolean isStuck = endNanos - progressNanos > BEFORE_UNCERTAIN_CAUSE_NANOS;
+      long lastNanos = isStuck ? progressNanos + MAX_AFTER_CAUSE_NANOS : endNanos;
+      show(lastNanos - BEFORE_UNCERTAIN_CAUSE_NANOS, lastNanos);
+      blockedCalls = recentPendingCalls();
+      blockedCalls.forEach(it -> shownNanos.accept(it.start.nanos() - BEFORE_CALL_NANOS));
+      if (blockedCalls.size() <= MAX_HIGHLIGHTED_CALLS) {
+        blockedCalls.forEach(this::highlightRpcsOf);
+      }
+    }
+  }
+
+  /** The calls that began shortly before the range's end, and were still pending at the failure. */
+  private List<Call> recentPendingCalls() {
+    return timeline.calls().stream()
+        .filter(it -> it.isPendingAt(timeline.failureNanos()))
+        .filter(it ->
+            LongRange.of(0, RECENT_CALL_NANOS).contains(shownNanos.getMax() - it.start.nanos()))
+        .toList();
   }
 
   /** Highlights the last RPC that got a reply, and any others that may have executed the call. */
   private void highlightRpcsOf(Call call) {
     call.rpcs().reversed().stream()
-        .filter(
-            rpc -> (rpc.delivered().isPresent() && !rpc.isRejected()) || call.isLastReplied(rpc))
+        .filter(it -> (it.delivered().isPresent() && !it.isRejected()) || call.isLastReplied(it))
         .limit(MAX_RPCS_PER_CALL)
-        .forEach(rpc -> rpcLabels.put(rpc, ""));
+        .forEach(it -> rpcLabels.put(it, ""));
   }
 
-  private static long marginNanos(long lengthNanos) {
-    return Math.min(Math.round(lengthNanos * MARGIN_FRACTION), MAX_MARGIN_NANOS);
-  }
+  // ---- The guilty operation
 
-  // ---- Conflicting commands
-
-  private void focusOn(CommandConflict conflict) {
-    long secondNanos = conflict.secondApplyNanos();
-    long firstNanos = conflict.firstApply().map(RecordedEvent::nanos).orElse(secondNanos);
-    long beginNanos =
-        secondNanos - firstNanos > MAX_CONFLICT_SPAN_NANOS
-            ? secondNanos - NANOS_PER_SECOND
-            : Math.min(firstNanos, secondNanos);
-    long endNanos = Math.max(secondNanos, conflict.entry().nanos());
-    long marginNanos = marginNanos(endNanos - beginNanos);
-    setRange(beginNanos - Math.max(marginNanos, BEFORE_CONFLICT_NANOS), endNanos + marginNanos / 3);
-    conflict.replication().forEach(rpc -> rpcLabels.put(rpc, conflict.describe(rpc)));
-    causeMicros = secondNanos / NANOS_PER_MICRO;
-  }
-
-  // ---- Other failures
-
-  private void focusBeforeFailure(long failureNanos, PageServers servers) {
-    long progressNanos = servers.lastProgressNanos();
-    boolean isStuck = failureNanos - progressNanos > BEFORE_FAILURE_NANOS;
-    long beginNanos =
-        isStuck ? progressNanos - BEFORE_STALL_NANOS : leadUpStart(servers.lanes(), failureNanos);
-    long endNanos = isStuck ? progressNanos + AFTER_STALL_NANOS : failureNanos;
-    blockedCalls = recentPendingCalls(endNanos, failureNanos);
-    for (Call call : blockedCalls) {
-      beginNanos = Math.min(beginNanos, call.start.nanos() - BEFORE_PENDING_CALL_NANOS);
-      if (blockedCalls.size() <= MAX_HIGHLIGHTED_CALLS) {
-        highlightRpcsOf(call);
-      }
+  /**
+   * There is none if something else went wrong first, such as an election, because the cluster
+   * diagram explains that better. Only Gets, Puts and submits have a story to tell.
+   */
+  private Optional<Call> guiltyCall(List<WrongResult> wrongResults) {
+    Violation violation = cause.flatMap(Cause::asViolation).orElse(null);
+    if (violation == null
+        ? cause.isPresent()
+        : violation.kind() == ViolationKind.IMPOSSIBLE_RESULT) {
+      boolean isAboutProof =
+          violation != null || cause.orElseThrow().kind() == Cause.Kind.NOT_LINEARIZABLE;
+      return nonLinearizable.reversed().stream().findFirst().filter(_ -> isAboutProof);
     }
-    setRange(beginNanos, endNanos);
-  }
-
-  /** The calls that began shortly before the cutoff, and were still pending at the failure. */
-  private List<Call> recentPendingCalls(long cutoffNanos, long failureNanos) {
-    return timeline.calls().stream()
-        .filter(it -> it.isPendingAt(failureNanos) && it.start.nanos() <= cutoffNanos)
-        .filter(it -> it.start.nanos() >= cutoffNanos - RECENT_CALL_NANOS)
-        .toList();
-  }
-
-  /** The range's start: shortly before the failure, or before the last few failed elections. */
-  private static long leadUpStart(List<PageData.Server> servers, long failureNanos) {
-    Map<Integer, Long> electionNanosByTerm = new TreeMap<>();
-    long lastLeaderNanos = -1;
-    for (PageData.Server server : servers) {
-      long untilNanos = failureNanos;
-      for (Phase phase : server.roles().reversed()) {
-        long nanos = phase.atMicros() * NANOS_PER_MICRO;
-        if (phase.role() == ServerRole.CANDIDATE) {
-          electionNanosByTerm.merge(phase.term(), nanos, Math::min);
-        } else if (phase.role() == ServerRole.LEADER) {
-          lastLeaderNanos = Math.max(lastLeaderNanos, untilNanos);
-        }
-        untilNanos = nanos;
-      }
+    Stream<Call> suspects = cause.flatMap(Cause::event).flatMap(timeline::callAnsweredBy).stream();
+    if (violation == null || !violation.isSure()) {
+      Stream<Call> wrong =
+          wrongResults.stream()
+              .map(it -> timeline.calls().get(it.operation()))
+              .sorted(Comparator.comparingLong(Call::endNanos));
+      suspects =
+          Stream.of(suspects, wrong, hangingCalls())
+              .flatMap(it -> it)
+              .filter(_ -> timeline.failure().isPresent());
     }
-    long leaderlessSinceNanos = lastLeaderNanos;
-    List<Long> electionsNanos =
-        electionNanosByTerm.values().stream()
-            .filter(nanos -> nanos > leaderlessSinceNanos && nanos <= failureNanos)
-            .toList();
-    if (electionsNanos.size() < ELECTIONS_SHOWN) {
-      return failureNanos - BEFORE_FAILURE_NANOS;
-    }
-    long firstNanos = electionsNanos.get(electionsNanos.size() - ELECTIONS_SHOWN);
-    return firstNanos - (failureNanos - firstNanos) / 20; // with a 5% margin
+    return suspects.filter(it -> it.called.request().isReplicated()).findFirst();
   }
 
-  private void setRange(long beginNanos, long endNanos) {
-    // Widen a range that is too short to read.
-    long paddingNanos = Math.max(0, MIN_RANGE_NANOS - (endNanos - beginNanos));
-    long firstNanos = Math.max(0, beginNanos - paddingNanos / 2);
-    long lastNanos = Math.max(endNanos + paddingNanos / 2, firstNanos + MIN_RANGE_NANOS);
-    fromMicros = firstNanos / NANOS_PER_MICRO;
-    toMicros = lastNanos / NANOS_PER_MICRO;
+  /** The call that the test gave up waiting for and, if no cause is known, any other long wait. */
+  private Stream<Call> hangingCalls() {
+    long nanos = timeline.failureNanos();
+    return Stream.concat(
+            timeline
+                .diagnosis()
+                .subjects()
+                .subject()
+                .call()
+                .flatMap(it -> timeline.index.call(it.operation()))
+                .stream(),
+            timeline.calls().stream()
+                .filter(it -> cause.isEmpty() && nanos - it.start.nanos() >= MIN_WAIT_NANOS))
+        .filter(it -> it.isPendingAt(nanos));
   }
 }

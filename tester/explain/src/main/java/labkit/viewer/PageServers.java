@@ -42,40 +42,8 @@ final class PageServers {
     return marks;
   }
 
-  /**
-   * The time of the last progress before the failure: a change of role or term, a start, a crash, a
-   * partition, an apply, or a reply to anything but a heartbeat.
-   */
-  long lastProgressNanos() {
-    return timeline.untilFailure().reversed().stream()
-        .filter(it -> isProgress(it.event()) || hasNewRoleOrTerm(it))
-        .findFirst()
-        .map(RecordedEvent::nanos)
-        .orElse(0L);
-  }
-
-  private boolean hasNewRoleOrTerm(RecordedEvent entry) {
-    Optional<ServerState> before = timeline.states().before(entry);
-    return before.isPresent() && !before.get().hasSameRoleAndTerm(stateAfter(entry));
-  }
-
   private ServerState stateAfter(RecordedEvent entry) {
     return timeline.states().after(entry).orElseThrow();
-  }
-
-  private boolean isProgress(Event event) {
-    return switch (event) {
-      case Event.Started _,
-          Event.Crashed _,
-          Event.Exited _,
-          Event.PartitionChanged _,
-          Event.Applied _,
-          Event.SnapshotApplied _ ->
-          true;
-      case Event.Answered _, Event.Arrived _ ->
-          timeline.rpcOf(event).filter(rpc -> !rpc.request().isHeartbeat()).isPresent();
-      default -> false;
-    };
   }
 
   private List<Phase> phasesOf(int server) {
@@ -111,7 +79,7 @@ final class PageServers {
   }
 
   private void addMarks(RecordedEvent entry) {
-    if (hasNewRoleOrTerm(entry)) {
+    if (timeline.states().hasNewRoleOrTerm(entry)) {
       ServerState state = stateAfter(entry);
       if (state.isCandidate() || state.isLeader()) {
         int server = entry.event().laneServer().orElseThrow();

@@ -52,14 +52,10 @@ final class PageThinning {
    * @param distanceMicros from the focus
    * @param position counts the RPCs, and then the marks
    */
-  private record Item(Kind kind, long distanceMicros, int eventCount, int position) {
-    boolean isInFocus() {
-      return distanceMicros == 0;
-    }
-  }
+  private record Item(Kind kind, long distanceMicros, int eventCount, int position) {}
 
   private final PageFocus focus;
-  private final long endMicros;
+
   private final List<Rpc> rpcs;
   private final List<Mark> marks;
   private final BitSet omitted = new BitSet(); // by position
@@ -70,7 +66,7 @@ final class PageThinning {
     this.focus = focus;
     this.marks = marks;
     rpcs = timeline.rpcs();
-    this.endMicros = timeline.endMicros();
+
     notes.addAll(DroppedEvents.notes(timeline.recording().log()));
     List<Item> items = new ArrayList<>();
     int eventCount = marks.size();
@@ -88,7 +84,7 @@ final class PageThinning {
         items.add(new Item(kind(mark), focus.distanceMicros(mark.atMicros()), 1, rpcs.size() + i));
       }
     }
-    omit(items, eventCount - Math.max(0, room));
+    omit(items, eventCount - Math.max(0, room), timeline.endMicros());
   }
 
   List<Rpc> keptRpcs() {
@@ -129,53 +125,31 @@ final class PageThinning {
     return notes;
   }
 
-  /** Omits items until that many events are gone, and adds notes about them. */
-  private void omit(List<Item> items, int excessEvents) {
-    int remaining = excessEvents;
-    if (remaining <= 0) {
-      return;
-    }
+  /** Omits items until that many events are gone, and adds a note about each kind. */
+  private void omit(List<Item> items, int excessEvents, long endMicros) {
     items.sort(
-        Comparator.comparing(Item::isInFocus)
-            .thenComparingInt(item -> item.kind().rank)
-            .thenComparing(Comparator.comparingLong(Item::distanceMicros).reversed()));
-    Map<Kind, Integer> outsideFocus = new EnumMap<>(Kind.class);
-    Map<Kind, Integer> insideFocus = new EnumMap<>(Kind.class);
-    Map<Kind, Long> nearestMicros = new EnumMap<>(Kind.class);
-    for (Item item : items) {
-      if (remaining <= 0) {
-        break;
-      }
-      remaining -= item.eventCount();
-      omitted.set(item.position());
-      (item.isInFocus() ? insideFocus : outsideFocus).merge(item.kind(), 1, Integer::sum);
-      nearestMicros.put(item.kind(), item.distanceMicros());
+        Comparator.comparing((Item it) -> it.distanceMicros == 0)
+            .thenComparingInt(it -> it.kind.rank)
+            .thenComparingLong(it -> -it.distanceMicros));
+    Map<Kind, List<Item>> byKind = new EnumMap<>(Kind.class);
+    for (int i = 0, remaining = excessEvents; i < items.size() && remaining > 0; i++) {
+      Item item = items.get(i);
+      remaining -= item.eventCount;
+      omitted.set(item.position);
+      byKind.computeIfAbsent(item.kind, _ -> new ArrayList<>()).add(item);
     }
-    outsideFocus.forEach(
-        (kind, count) -> addNote(count, kind.label, nearestMicros.getOrDefault(kind, 0L)));
-    String between = seconds(" between", focus.fromMicros()) + seconds(" and", focus.toMicros());
-    insideFocus.forEach((kind, count) ->
-        notes.add(
-            counted(count, kind.label) + between + " are also omitted because there are too many"));
-  }
-
-  /** {@code nearestMicros} is the distance from the focus to the nearest omitted item. */
-  private void addNote(int count, String label, long nearestMicros) {
-    long fromMicros = focus.fromMicros() - nearestMicros;
-    long toMicros = focus.toMicros() + nearestMicros;
-    String before = fromMicros > 0 ? seconds(" before", fromMicros) : "";
-    String after =
-        toMicros < endMicros ? seconds(before.isEmpty() ? " after" : " and after", toMicros) : "";
-    String why = " are omitted to keep the timeline small; see the text log for them";
-    notes.add(counted(count, label) + before + after + why);
-  }
-
-  private static String counted(int count, String label) {
-    return String.format(Locale.ROOT, "%,d %s", count, label);
-  }
-
-  private static String seconds(String prefix, long micros) {
-    return String.format(Locale.ROOT, "%s %.3f s", prefix, micros / 1e6);
+    byKind.forEach((kind, all) -> {
+      long nearestMicros = all.getLast().distanceMicros;
+      notes.add(
+          String.format(
+              Locale.ROOT,
+              "%,d %s are omitted to keep the timeline small, %s between %.3f s and %.3f s; see the text log for them",
+              all.size(),
+              kind.label,
+              nearestMicros == 0 ? "even some" : "but none",
+              Math.max(0, focus.fromMicros - nearestMicros) / 1e6,
+              Math.min(endMicros, focus.toMicros + nearestMicros) / 1e6));
+    });
   }
 
   private static Kind kind(Mark mark) {

@@ -12,16 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import labkit.ProjectLayout;
 import labkit.Resources;
 import labkit.files.AtomicFile;
 import labkit.files.Sha256;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a run's timeline as an HTML file that works offline in any browser. The solution's code
@@ -45,27 +42,24 @@ final class PageWriter {
   private static final Pattern RUN_DATA = Pattern.compile("gzip\\+base64\">([A-Za-z0-9+/=]+)<");
   private static final Pattern CODE_DATA = Pattern.compile("data: '([A-Za-z0-9+/=]+)'");
 
-  private static volatile @Nullable String linkedScript;
-
   private PageWriter() {}
 
   /**
    * A timeline's data, compressed and Base64-encoded.
    *
-   * @param code a {@link PageCode}; empty if there is none
+   * @param code a {@link PageData.Code}; empty if there is none
    */
   record Packed(String run, String code) {}
 
-  static Packed pack(PageData data, Supplier<Optional<String>> code) throws IOException {
-    String _ = script(); // first, because the code may not be ready yet
-    String run = compress(data.toJson());
-    Optional<String> json = code.get();
-    return new Packed(run, json.isEmpty() ? "" : compress(json.get()));
-  }
-
   /** Writes a page that has no code. */
   static void write(Path file, PageData data) throws IOException {
-    write(file, pack(data, Optional::empty));
+    write(file, data, Optional.empty());
+  }
+
+  static void write(Path file, PageData data, Optional<PageData.Code> code) throws IOException {
+    write(
+        file,
+        new Packed(compress(data.toJson()), code.isEmpty() ? "" : compress(code.get().toJson())));
   }
 
   /** Writes through temporary files, so that other processes never see a partial page. */
@@ -115,7 +109,7 @@ final class PageWriter {
       styles.append(resource(name));
     }
     String style = styles.toString();
-    String script = script();
+    String script = highlighter() + PageScript.link(MAIN_MODULE, name -> resource("page/" + name));
     // Browsers differ on whether one local file is 'self' to another.
     String scripts = codeId.isEmpty() ? origin : "'self' file:";
     String policy =
@@ -134,15 +128,6 @@ final class PageWriter {
         .matcher(resource("page/page.html"))
         .replaceAll(placeholder ->
             Matcher.quoteReplacement(Objects.requireNonNull(parts.get(placeholder.group(1)))));
-  }
-
-  private static String script() throws IOException {
-    String script = linkedScript;
-    if (script == null) {
-      script = highlighter() + PageScript.link(MAIN_MODULE, name -> resource("page/" + name));
-      linkedScript = script;
-    }
-    return script;
   }
 
   /** Prism and its license, which the build has unpacked; see this module's pom.xml. */
@@ -165,17 +150,10 @@ final class PageWriter {
 
   private static String compress(String data) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (OutputStream out = new FastGzip(bytes)) {
+    try (OutputStream out = new GZIPOutputStream(bytes)) {
       out.write(data.getBytes(StandardCharsets.UTF_8));
     }
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
-  }
-
-  private static final class FastGzip extends GZIPOutputStream {
-    FastGzip(OutputStream out) throws IOException {
-      super(out);
-      def.setLevel(Deflater.BEST_SPEED);
-    }
   }
 
   /** The hash that allows an inline script or style in the content security policy. */

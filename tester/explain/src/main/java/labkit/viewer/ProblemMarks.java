@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.ThreadSentence;
 import labkit.events.Violation;
+import labkit.report.Cause;
 import labkit.timeline.Timeline;
 import labkit.viewer.PageData.Mark;
 import labkit.viewer.PageData.MarkKind;
@@ -42,10 +42,7 @@ final class ProblemMarks {
     List<Mark> marks = new ArrayList<>(servers.marks());
     // Warnings are found at the end of a run, so show them at the time when it got stuck.
     long stuckNanos =
-        timeline
-            .deadlock()
-            .map(it -> FirstProblem.of(timeline, it).sinceNanos())
-            .orElse(servers.lastProgressNanos());
+        Cause.deadlock(timeline).map(Cause::nanos).orElseGet(timeline::lastProgressNanos);
     marks.addAll(warningMarks(timeline, stuckNanos / 1000));
     timeline.topViolation().ifPresent(it -> marks.addAll(violationMarks(timeline, it)));
     marks.sort(Comparator.comparingLong(Mark::atMicros));
@@ -56,15 +53,10 @@ final class ProblemMarks {
   private static List<Mark> warningMarks(Timeline timeline, long atMicros) {
     Map<Integer, Integer> counts = new HashMap<>();
     return timeline.warnings().stream()
-        .flatMap(it -> sentenceMarks(detailsOrSummary(it), timeline.servers(), atMicros).stream())
+        .flatMap(it -> sentenceMarks(Cause.sentencesOf(it), timeline.servers(), atMicros).stream())
         .distinct()
         .filter(mark -> counts.merge(mark.server(), 1, Integer::sum) <= MAX_PER_SERVER)
         .toList();
-  }
-
-  /** The summary is only a fallback, because it repeats the details. */
-  static List<ThreadSentence> detailsOrSummary(Event.Warned warned) {
-    return warned.details().isEmpty() ? List.of(warned.summary()) : warned.details();
   }
 
   /**
@@ -102,7 +94,7 @@ final class ProblemMarks {
     String details = extraDetails(violation.evidence(), shown);
     long atMicros = violation.sinceNanos() / 1000;
     Integer shard = violation.kind().isAboutSharding() ? violation.shard() : null;
-    return FirstProblem.of(timeline, violation).servers().stream()
+    return Cause.of(timeline, violation).culprits().stream()
         .filter(id -> id < 0 || timeline.servers().contains(id)) // -1 is the test's row
         .map(id -> new Mark(atMicros, id, MarkKind.ERROR, shown, /* code= */ "", details, shard))
         .toList();

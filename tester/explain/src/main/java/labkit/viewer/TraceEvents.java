@@ -1,5 +1,7 @@
 package labkit.viewer;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import com.google.gson.stream.JsonWriter;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.zip.GZIPOutputStream;
 import labkit.events.Caller;
@@ -20,7 +23,6 @@ import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.index.Call;
 import labkit.index.Rpc;
-import labkit.messages.RaftReply;
 import labkit.report.ResultText;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;
@@ -65,15 +67,14 @@ record TraceEvents(Timeline timeline, EventFormatter formatter, JsonWriter out) 
   /** An operation that overlaps another of its client's goes on a thread from this number up. */
   private static final int FIRST_SPARE_THREAD = 5000;
 
-  private static final int BUFFER_BYTES = 1 << 16;
+  private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
   static void write(Path file, Timeline timeline, PageServers servers, RunSummary summary)
       throws IOException {
-    try (OutputStream bytes = new GZIPOutputStream(Files.newOutputStream(file), BUFFER_BYTES);
+    try (OutputStream bytes = new GZIPOutputStream(Files.newOutputStream(file));
         JsonWriter out =
             new JsonWriter(
-                new BufferedWriter(
-                    new OutputStreamWriter(bytes, StandardCharsets.UTF_8), BUFFER_BYTES))) {
+                new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8)))) {
       out.beginObject().name("displayTimeUnit").value("ms").name("traceEvents").beginArray();
       new TraceEvents(timeline, new EventFormatter(timeline), out).writeEvents(servers);
       out.endArray().name("otherData").beginObject();
@@ -86,33 +87,26 @@ record TraceEvents(Timeline timeline, EventFormatter formatter, JsonWriter out) 
     }
   }
 
-  private void writeEvents(PageServers servers) throws IOException {
-    endWithArgument(beginEvent("M", "process_name", SERVERS, 0), "name", "servers");
-    endWithArgument(beginEvent("M", "process_name", CLIENTS, 0), "name", "clients");
-    endWithArgument(beginEvent("M", "process_name", TEST, 0), "name", "test");
+  private void writeEvents(PageServers servers) {
+    metadata(SERVERS, "process_name", Map.of("name", "servers"));
+    metadata(CLIENTS, "process_name", Map.of("name", "clients"));
+    metadata(TEST, "process_name", Map.of("name", "test"));
     nameThread(TEST, "test");
     nameThread(NETWORK, "network");
-
-    for (PageData.Server server : servers.lanes()) {
-      writeServer(server);
-    }
+    servers.lanes().forEach(this::writeServer);
     for (Mark mark : servers.marks()) {
       Track track = mark.server() == Caller.TESTER ? TEST : SERVERS.withThread(mark.server());
       instant(track, mark.atMicros(), mark.text());
     }
     // The order matters: Perfetto attaches an arrow to the thread's latest slice, and reads
     // simultaneous events in file order. So write replies, then operations, then requests.
-    for (Rpc rpc : timeline.rpcs()) {
-      writeReply(rpc);
-    }
+    timeline.rpcs().forEach(this::writeReply);
     writeOperations();
-    for (Rpc rpc : timeline.rpcs()) {
-      writeRequest(rpc);
-    }
-    writeTestEvents();
+    timeline.rpcs().forEach(this::writeRequest);
+    timeline.entries().forEach(this::writeTestEvent);
   }
 
-  private void writeServer(PageData.Server server) throws IOException {
+  private void writeServer(PageData.Server server) {
     Track track = SERVERS.withThread(server.number());
     String name = "S" + server.number();
     nameThread(track, name);
@@ -131,50 +125,45 @@ record TraceEvents(Timeline timeline, EventFormatter formatter, JsonWriter out) 
     }
   }
 
-  private void writeRequest(Rpc rpc) throws IOException {
+  private void writeRequest(Rpc rpc) {
     Caller from = rpc.from();
     String name = rpc.request().describe();
-    if (rpc.lost().isPresent()) {
-      String text = name + " -> S" + rpc.to() + " " + formatter.describeOutcome(rpc);
-      long atMicros = rpc.lost().get().micros();
-      if (from.server().isPresent()) {
-        instant(Track.of(from), atMicros, text);
-      } else { // use process scope ("p"); on the client's track, later arrows would bind to it
-        beginEvent("i", from + " " + text, CLIENTS, atMicros).name("s").value("p").endObject();
-      }
-    }
-    if (rpc.delivered().isPresent()) {
-      Track to = SERVERS.withThread(rpc.to());
-      long deliveredMicros = rpc.delivered().get().micros();
-      arrow(2 * rpc.number(), name, Track.of(from), rpc.start.micros(), to, deliveredMicros);
-    }
+    rpc.lost()
+        .ifPresent(lost -> {
+          String text = name + " -> S" + rpc.to() + " " + formatter.describeOutcome(rpc);
+          if (from.server().isPresent()) {
+            instant(Track.of(from), lost.micros(), text);
+          } else { // use process scope ("p"); on the client's track, later arrows would bind to it
+            event("i", from + " " + text, CLIENTS, lost.micros(), Map.of("s", "p"));
+          }
+        });
+    Track to = SERVERS.withThread(rpc.to());
+    rpc.delivered()
+        .ifPresent(it -> arrow(2 * rpc.number(), name, Track.of(from), rpc.start, to, it));
   }
 
-  private void writeReply(Rpc rpc) throws IOException {
+  private void writeReply(Rpc rpc) {
     if (rpc.delivered().isEmpty() || rpc.answered().isEmpty()) {
       return;
     }
     Track server = SERVERS.withThread(rpc.to());
-    long answeredMicros = rpc.answered().get().micros();
+    RecordedEvent answered = rpc.answered().get();
     // Handlers are asynchronous slices, because several can run at once.
     String name = rpc.request().describe();
-    String category = "S" + server.thread + " handlers";
-    beginEvent("b", name, server, rpc.delivered().get().micros());
-    endWithArgument(
-        addId(category, rpc.number()), "reply", rpc.reply().map(RaftReply::describe).orElse(""));
-    beginEvent("e", name, server, answeredMicros);
-    addId(category, rpc.number()).endObject();
-    if (rpc.arrived().isPresent()) {
-      Track caller = Track.of(rpc.from());
-      long arrivedMicros = rpc.arrived().get().micros();
-      long id = 2 * rpc.number() + 1; // the request's arrow has the even ID
-      arrow(id, formatter.describeOutcome(rpc), server, answeredMicros, caller, arrivedMicros);
-    }
+    Map<String, String> reply = Map.of("reply", OneLine.of(rpc.reply().orElseThrow().describe()));
+    Map<String, Object> handler =
+        Map.of("cat", "S" + rpc.to() + " handlers", "id", rpc.number(), "args", reply);
+    event("b", name, server, rpc.delivered().get().micros(), handler);
+    event("e", name, server, answered.micros(), handler);
+    long id = 2 * rpc.number() + 1; // the request's arrow has the even ID
+    rpc.arrived()
+        .ifPresent(it ->
+            arrow(id, formatter.describeOutcome(rpc), server, answered, Track.of(rpc.from()), it));
   }
 
   // Slices of one thread must not overlap. The test itself may have several operations at once, so
   // each operation goes on its client's first free track, which is added if necessary.
-  private void writeOperations() throws IOException {
+  private void writeOperations() {
     Map<Caller, List<Track>> tracksByClient = new HashMap<>();
     Map<Track, Long> busyUntilMicros = new HashMap<>();
     int nextSpareThread = FIRST_SPARE_THREAD;
@@ -203,80 +192,68 @@ record TraceEvents(Timeline timeline, EventFormatter formatter, JsonWriter out) 
     }
   }
 
-  private void writeTestEvents() throws IOException {
-
-    for (RecordedEvent entry : timeline.entries()) {
-      switch (entry.event()) {
-        case Event.Step _,
-            Event.ClientReachChanged _,
-            Event.ScriptLine _,
-            Event.GroupAdded _,
-            Event.GroupRemoved _,
-            Event.Failed _,
-            Event.NotLinearizable _ ->
-            instant(TEST, entry.micros(), formatter.describe(entry.event()));
-        case Event.PartitionChanged _, Event.NetworkModeChanged _ ->
-            instant(NETWORK, entry.micros(), formatter.describe(entry));
-        default -> {}
-      }
+  private void writeTestEvent(RecordedEvent entry) {
+    if (entry.event() instanceof Event.PartitionChanged
+        || entry.event() instanceof Event.NetworkModeChanged) {
+      instant(NETWORK, entry.micros(), formatter.describe(entry));
+    } else if (Timeline.isTestStep(entry.event()) || Timeline.isFailure(entry.event())) {
+      instant(TEST, entry.micros(), formatter.describe(entry));
     }
   }
 
   // ---- Trace event format
 
-  private void nameThread(Track track, String name) throws IOException {
-    endWithArgument(beginEvent("M", "thread_name", track, 0), "name", name);
-    beginEvent("M", "thread_sort_index", track, 0);
-    out.name("args").beginObject().name("sort_index").value(track.thread).endObject().endObject();
+  private void nameThread(Track track, String name) {
+    metadata(track, "thread_name", Map.of("name", name));
+    metadata(track, "thread_sort_index", Map.of("sort_index", track.thread));
   }
 
-  private void slice(Track track, long fromMicros, long toMicros, String name) throws IOException {
-    beginEvent("X", name, track, fromMicros);
-    out.name("dur").value(Math.max(0, toMicros - fromMicros)).endObject();
+  private void metadata(Track track, String name, Map<String, ?> arguments) {
+    event("M", name, track, 0, Map.of("args", arguments));
   }
 
-  private void instant(Track track, long atMicros, String name) throws IOException {
-    beginEvent("i", name, track, atMicros).name("s").value("t").endObject(); // thread scope
+  private void slice(Track track, long fromMicros, long toMicros, String name) {
+    event("X", name, track, fromMicros, Map.of("dur", Math.max(0, toMicros - fromMicros)));
   }
 
-  private void counter(String name, int server, ToIntFunction<ServerState> field)
-      throws IOException {
+  private void instant(Track track, long atMicros, String name) {
+    event("i", name, track, atMicros, Map.of("s", "t")); // thread scope
+  }
+
+  private void counter(String name, int server, ToIntFunction<ServerState> field) {
     int last = -1;
     for (var change : timeline.states().historyOf(server).tailMap(0).entrySet()) {
       int value = field.applyAsInt(change.getValue());
       if (value >= 0 && value != last) {
         last = value;
-        beginEvent("C", name, SERVERS, timeline.entries().get(change.getKey()).micros());
-        out.name("args").beginObject().name("index").value(value).endObject().endObject();
+        long atMicros = timeline.entries().get(change.getKey()).micros();
+        event("C", name, SERVERS, atMicros, Map.of("args", Map.of("index", value)));
       }
     }
   }
 
-  /** A message, as an arrow from the slice that sends it to the slice that receives it. */
-  private void arrow(long id, String name, Track from, long fromMicros, Track to, long toMicros)
-      throws IOException {
-    beginEvent("s", name, from, fromMicros);
-    addId("message", id).endObject();
-    beginEvent("f", name, to, toMicros);
-    addId("message", id).name("bp").value("e").endObject(); // bind to the enclosing slice
+  /** A message, as an arrow from the slice that sends it to the one that encloses ("e") its end. */
+  private void arrow(
+      long id, String name, Track from, RecordedEvent sent, Track to, RecordedEvent received) {
+    event("s", name, from, sent.micros(), Map.of("cat", "message", "id", id));
+    event("f", name, to, received.micros(), Map.of("cat", "message", "id", id, "bp", "e"));
   }
 
-  /** Opens an event's JSON object. The caller adds the remaining fields and closes it. */
-  private JsonWriter beginEvent(String type, String name, Track track, long atMicros)
-      throws IOException {
-    out.beginObject().name("ph").value(type).name("name").value(OneLine.of(name));
-    out.name("pid").value(track.process);
-    out.name("tid").value(track.process * THREADS_PER_PROCESS + track.thread);
-    return out.name("ts").value(atMicros);
-  }
-
-  /** Adds the ID that pairs a start event with its end event. */
-  private JsonWriter addId(String category, long id) throws IOException {
-    return out.name("cat").value(category).name("id").value(id);
-  }
-
-  private static void endWithArgument(JsonWriter event, String name, String value)
-      throws IOException {
-    event.name("args").beginObject().name(name).value(OneLine.of(value)).endObject().endObject();
+  private void event(String type, String name, Track track, long atMicros, Map<String, ?> more) {
+    int thread = track.process * THREADS_PER_PROCESS + track.thread;
+    Map<String, Object> fields = new TreeMap<>(more);
+    fields.putAll(
+        Map.of(
+            "ph",
+            type,
+            "name",
+            OneLine.of(name),
+            "pid",
+            track.process,
+            "tid",
+            thread,
+            "ts",
+            atMicros));
+    GSON.toJson(fields, Map.class, out);
   }
 }

@@ -26,11 +26,11 @@ class RunHintsTest {
   private final SyntheticRunParser run = new SyntheticRunParser();
 
   private static ThreadPosition inRsm(Activity activity, String place) {
-    return new ThreadPosition(0, activity, place, false, true, false);
+    return new ThreadPosition(0, activity, place, place.split(" ", 2)[0], false, true, false);
   }
 
   private static ThreadPosition inRaft(Activity activity, String place) {
-    return new ThreadPosition(0, activity, place, true, false, false);
+    return new ThreadPosition(0, activity, place, place.split(" ", 2)[0], true, false, false);
   }
 
   private Violation stuckLeader(ThreadPosition... threads) {

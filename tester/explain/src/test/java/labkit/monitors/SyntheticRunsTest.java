@@ -144,7 +144,7 @@ class SyntheticRunsTest {
       case "the entry's history?" ->
           EntryHistory.of(timeline, synthetic.monitors().violations().getFirst())
               .orElseThrow()
-              .lines(9);
+              .lines();
       case "S0?", "S1?", "S2?" ->
           ServerTable.of(timeline).stream()
               .filter(row -> row.startsWith(question.substring(0, 2)))

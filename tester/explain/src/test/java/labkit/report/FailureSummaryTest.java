@@ -11,6 +11,7 @@ import labkit.events.ContractEvent.Executed;
 import labkit.events.ContractEvent.StartReturned;
 import labkit.events.ContractEvent.SubmitCalled;
 import labkit.events.ContractEvent.SubmitRefused;
+import labkit.events.DroppedEvents;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.RecordedEvent;
@@ -82,14 +83,15 @@ class FailureSummaryTest {
   }
 
   @Test
-  void tableMentionsDroppedEvents() throws InterruptedException {
+  void tableClaimsNothingAboutDroppedEvents() throws InterruptedException {
     script.start(2).add(new Event.Applied(0, 5, "x"));
     // The log walks the stack for each event, so use a new thread, whose stack is short.
     Event saved = new Event.Saved(0, 10, 0, false);
     Thread.startVirtualThread(() -> Collections.nCopies(60_000, saved).forEach(script::add)).join();
     assertThat(ServerTable.of(script.timeline()))
-        .anyMatch(line -> line.startsWith("S0      follower") && line.endsWith("-        -"))
-        .last()
+        .anyMatch(line -> line.startsWith("S0      follower") && line.matches(".*- +-"));
+    assertThat(DroppedEvents.notes(script.recording().log()))
+        .singleElement()
         .asString()
         .contains("2 events", "S0", "0.003 s");
   }
@@ -98,17 +100,17 @@ class FailureSummaryTest {
   void labelsFoldedEventsByKind() {
     script.start(6).fail("here");
     assertThat(LastEvents.of(script.timeline(), 20))
-        .anyMatch(line -> line.endsWith("… 4 more starts"));
+        .anyMatch(line -> line.endsWith("… 4 more starts and stops"));
     SyntheticRun both =
         new SyntheticRun().start(2).add(new Event.Crashed(0)).start(1).start(1).fail("here");
     assertThat(LastEvents.of(both.timeline(), 20))
-        .anyMatch(line -> line.endsWith("… 3 more crashes and starts"));
+        .anyMatch(line -> line.endsWith("… 3 more starts and stops"));
     SyntheticRun heals = new SyntheticRun().start(1);
     for (int i = 0; i < 5; i++) {
       heals.partition(List.of(List.of(0), List.of(1))).partition(List.of(List.of(0, 1)));
     }
     assertThat(LastEvents.of(heals.timeline(), 20))
-        .anyMatch(line -> line.endsWith("… 8 more heals and partitions"));
+        .anyMatch(line -> line.endsWith("… 8 more network changes"));
   }
 
   @Test
@@ -130,15 +132,13 @@ class FailureSummaryTest {
   }
 
   @Test
-  void shortensADisputedEntrysHistoryToTheRoomThatIsLeft() {
+  void tellsADisputedEntrysHistory() {
     script.start(3).appendEntries(0, 1, 1, 0, 1, 0).accept(1, 1).add(new Event.Applied(1, 1, "x"));
     script.appendEntries(2, 0, 2, 0, 1, 0).accept(0, 2).add(new Event.Applied(0, 1, "y"));
     script.add(new Event.Conflict(1, 1, 0)).fail("different commands");
     EntryHistory history = EntryHistory.ofFailure(script.timeline()).orElseThrow();
 
-    assertGolden("entry-history", history.lines(9));
-    assertThat(history.lines(3)).hasSize(3).noneMatch(line -> line.contains("applied"));
-    assertThat(history.lines(-1)).isEmpty();
+    assertGolden("entry-history", history.lines());
   }
 
   @Test
@@ -146,11 +146,11 @@ class FailureSummaryTest {
     SyntheticRunParser run = new SyntheticRunParser();
     run.step("S0 asks S1 t1 0: granted; S0 sends S1 t1 0+3: ok; S1 asks S2 t2 1");
     Violation lost = run.run().monitors().violations().getFirst();
-    assertThat(EntryHistory.of(run.run().timeline(), lost).orElseThrow().lines(9))
+    assertThat(EntryHistory.of(run.run().timeline(), lost).orElseThrow().lines())
         .startsWith("history of entry 3:");
 
     run.run().add(new Event.Conflict(2, 0, 1)).fail("different commands");
-    assertThat(EntryHistory.of(run.run().timeline(), lost).orElseThrow().lines(9))
+    assertThat(EntryHistory.of(run.run().timeline(), lost).orElseThrow().lines())
         .startsWith("history of entry 2:");
   }
 
@@ -162,7 +162,7 @@ class FailureSummaryTest {
     }
     script.add(new Event.Applied(0, 1, "x")).add(new Event.Applied(1, 1, "y"));
     script.add(new Event.Conflict(1, 0, 1)).fail("different commands");
-    assertThat(EntryHistory.ofFailure(script.timeline()).orElseThrow().lines(5))
+    assertThat(EntryHistory.ofFailure(script.timeline()).orElseThrow().lines())
         .anyMatch(line -> line.endsWith("leader of t9"))
         .filteredOn(line -> line.contains("applied"))
         .hasSize(2);

@@ -155,7 +155,7 @@ public final class SyntheticRunParser {
         boolean isInRaft = !what.matches(".* at (Kv|Rsm).*");
         run.add(new Event.Threw(server, what, false, isInRaft, BadIndex.of(thrown)));
       }
-      case "fails" -> run.add(new Event.PeriodicTaskFailed(server, what));
+      case "fails" -> run.add(new Event.PeriodicTaskFailed(server, Error.class, what));
       case "rsm" -> run.add(contractEvent(server, what.split(" ", -1)));
       case "makes" -> {
         MatchResult made = saved(what);

@@ -13,8 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.events.MessageJson;
+import labkit.events.Subject;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.report.Cause;
@@ -72,8 +74,8 @@ class FailureCauseTest {
   }
 
   private String labelOf(Evidence observed) {
-    Cause cause = new Cause.Violated(observed.observedAt(0), Optional.empty());
-    return ClusterProblem.of(run.timeline(), cause, 0).orElseThrow().label();
+    Cause cause = Cause.of(run.timeline(), observed.observedAt(0));
+    return ClusterData.Problem.of(run.timeline(), cause).label();
   }
 
   private SyntheticRun twoVotes() {
@@ -101,6 +103,25 @@ class FailureCauseTest {
     assertThat(page.focus().toMicros()).isBetween(4_001_000L, 5_000_000L);
     assertThat(page.focus().messages()).containsExactly(0, 1);
     assertThat(page.verdict().sentence()).startsWith("test took longer");
+  }
+
+  /** The check of durability stops the recording, and then restarts servers from old disks. */
+  @Test
+  void opensAtTheEntryThatALaterCheckBlamesEvenIfNoMessageIsReadable() {
+    run.start(2).at(1).send(0, 1, "Raft.deliver", "{'content':'AAEC'}").answer(1, "{}");
+    run.at(2).add(new Event.Applied(0, 1, "a")).add(new Event.Applied(1, 1, "a"));
+    run.at(8).add(new Event.Crashed(0)).add(new Event.Started(0)).add(new Event.Applied(0, 1, "a"));
+    EventLog log = run.recording().log();
+    log.turnOff();
+    log.diagnosis().subjects().blame(new Subject(List.of(0), List.of(1)));
+    log.diagnosis().onFailure(/* failingServer= */ Optional.empty());
+
+    PageData page = PageBuilder.build(run.timeline(), SyntheticRun.failed("not persisted"));
+
+    assertThat(problemOf(page).atMicros()).isEqualTo(2_000_000);
+    assertThat(problemOf(page).indexes()).containsExactly(1);
+    assertThat(page.focus().toMicros()).isBetween(2_000_000L, 2_500_000L);
+    assertThat(page.verdict().sentence()).isEqualTo("not persisted");
   }
 
   @Test

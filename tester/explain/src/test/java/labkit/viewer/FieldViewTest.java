@@ -10,8 +10,8 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.FieldChange;
-import labkit.events.FieldHistory;
 import labkit.events.RecordedEvent;
+import labkit.timeline.FieldHistory;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 
@@ -37,8 +37,7 @@ class FieldViewTest extends BrowserTest {
             change(2, lifecycle.get(1), "{k=first}"),
             change(3, lifecycle.getLast(), MARKUP),
             change(4, lifecycle.getLast(), "{}"));
-    log.details()
-        .setFieldHistory(new FieldHistory(changes, lifecycle, Set.of(), stoppedAtNanos, List.of()));
+    new FieldHistory(changes, lifecycle, Set.of(), stoppedAtNanos, List.of()).attachTo(log);
     open(SampleRuns.page(run, "wrong"), address, WIDTH, HEIGHT);
   }
 

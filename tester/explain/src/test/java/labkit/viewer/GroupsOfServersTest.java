@@ -30,30 +30,6 @@ class GroupsOfServersTest {
         "failure-summary/servers-in-groups", String.join("\n", ServerTable.of(run().timeline())));
   }
 
-  /** A new group elects its second server. */
-  private static void elect(SyntheticRun script, int group) {
-    int first = 100 * group;
-    script.startGroup(group);
-    for (int other : new int[] {first, first + 2}) {
-      script.requestVote(first + 1, other, 2, 0).vote(other, 2).arrive();
-      script.appendEntries(first + 1, other, 2, 0, 0, 0).accept(other, 2).arrive();
-    }
-  }
-
-  @Test
-  void collapsesAUniformGroupInALargeCluster() {
-    SyntheticRun script = new SyntheticRun().start(1);
-    for (int group = 1; group <= 4; group++) {
-      elect(script, group);
-    }
-    script.add(new Event.Crashed(300));
-    assertThat(ServerTable.of(script.timeline()))
-        .hasSize(1 + 1 + 3 + 3)
-        .contains("group 2  S201 leads     2  S201      empty           0        0")
-        .anyMatch(line -> line.startsWith("S300     down"))
-        .anyMatch(line -> line.startsWith("S301     leader"));
-  }
-
   @Test
   void thePageHasALaneForEachServerOfAGroup() {
     PageData page = SampleRuns.page(run(), "no");
@@ -81,7 +57,7 @@ class GroupsOfServersTest {
     SyntheticRun script = run().add(new Event.Crashed(201)).add(new Event.GroupAdded(2, 3));
     script.add(new Event.Started(201));
     assertThat(ServerTable.of(script.timeline()))
-        .contains("S201    follower      -  -         -               0        0");
+        .anyMatch(line -> line.matches("S201 +follower +- +- +- +0 +0"));
     assertThat(SampleRuns.page(script, "no").marks())
         .filteredOn(mark -> mark.server() == 201 && mark.kind() == PageData.MarkKind.START)
         .extracting(PageData.Mark::text, PageData.Mark::more)

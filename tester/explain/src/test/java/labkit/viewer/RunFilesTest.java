@@ -31,6 +31,7 @@ import labkit.script.ScriptCommand;
 import labkit.timeline.CodeTrace;
 import labkit.timeline.RunSummary;
 import labkit.timeline.SyntheticRun;
+import labkit.timeline.Timeline;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,24 @@ class RunFilesTest {
       String s,
       JsonObject args) {}
 
+  private record WrittenFiles(Path page) {
+    Path log() {
+      return sibling(".log");
+    }
+
+    Path trace() {
+      return sibling(".trace.json.gz");
+    }
+
+    Optional<Path> script() {
+      return Optional.of(sibling(".play")).filter(Files::exists);
+    }
+
+    Path sibling(String suffix) {
+      return Path.of(page.toString().replace(".html", suffix));
+    }
+  }
+
   @TempDir Path folder;
 
   private final SyntheticRun script = new SyntheticRun();
@@ -64,7 +83,7 @@ class RunFilesTest {
   @Test
   void namesFilesAfterTestAndSeed() throws IOException {
     Path target = folder.resolve("new").resolve("pictures");
-    RunFiles.WrittenFiles files = write(target, Optional.empty());
+    WrittenFiles files = write(target, Optional.empty());
     assertThat(files.page()).isEqualTo(target.resolve("TestSomething-17.html")).isNotEmptyFile();
     assertThat(files.log()).isEqualTo(target.resolve("TestSomething-17.log")).isNotEmptyFile();
     assertThat(files.trace())
@@ -75,17 +94,17 @@ class RunFilesTest {
   @Test
   void replacesItsOwnLogButNotAnAnnotatedOne() throws IOException {
     Path log = write(folder, Optional.empty()).log();
-    assertThat(write(folder, Optional.empty()).log()).isEqualTo(log);
+    assertThat(write(folder, Optional.empty()).sibling(".2.log")).doesNotExist();
 
     Files.writeString(log, "my notes");
-    assertThat(write(folder, Optional.empty()).log()).hasFileName("TestSomething-17.2.log");
+    assertThat(write(folder, Optional.empty()).sibling(".2.log")).isNotEmptyFile();
     assertThat(log).hasContent("my notes");
   }
 
   @Test
   void writesTheTimelineToTheRequestedPath() throws IOException {
     Path page = folder.resolve("other").resolve("my.html");
-    RunFiles.WrittenFiles files = write(folder, Optional.of(page));
+    WrittenFiles files = write(folder, Optional.of(page));
     assertThat(files.page()).isEqualTo(page).isNotEmptyFile();
   }
 
@@ -112,7 +131,7 @@ class RunFilesTest {
     assertThat(unpacked(folder.resolve("ada.code.js"))).isEqualTo(unpacked(code));
   }
 
-  private RunFiles.WrittenFiles writeWithCode(Path target) throws IOException {
+  private WrittenFiles writeWithCode(Path target) throws IOException {
     CodeTrace trace =
         new CodeTrace(
             List.of(new CodeTrace.SourceFile("raft/Raft.java", "class canaryFile {}")),
@@ -160,7 +179,7 @@ class RunFilesTest {
     assertThat(write(folder, Optional.empty()).script()).isEmpty();
     ScriptCommand scripts = new ScriptCommand("make", "RACE=1 ", "raft1");
     summary = new RunSummary(RunSummary.Result.FAILED, "no", Report.EMPTY, "", true, scripts);
-    RunFiles.WrittenFiles files = write(folder, Optional.empty());
+    WrittenFiles files = write(folder, Optional.empty());
     assertThat(files.script().orElseThrow())
         .isEqualTo(folder.resolve("TestSomething-17.play"))
         .content()
@@ -182,7 +201,7 @@ class RunFilesTest {
   @Test
   void sanitizesTheTestName() throws IOException {
     recording = new RecordedRun("../../a b/é", -3, script.recording().log());
-    RunFiles.WrittenFiles files = write(folder, Optional.empty());
+    WrittenFiles files = write(folder, Optional.empty());
     assertThat(files.log()).isEqualTo(folder.resolve("______a_b__--3.log"));
   }
 
@@ -283,8 +302,9 @@ class RunFilesTest {
     return trace.traceEvents.stream().filter(event -> event.ph.equals(phase)).map(part).toList();
   }
 
-  private RunFiles.WrittenFiles write(Path target, Optional<Path> page) throws IOException {
-    RunFiles.Destination place = new RunFiles.Destination(target, page);
-    return new RunFiles(recording).write(summary, place, MessageDetail.SHORT, Optional.empty());
+  private WrittenFiles write(Path target, Optional<Path> page) throws IOException {
+    return new WrittenFiles(
+        new RunFiles(Timeline.of(recording), summary)
+            .write(target, page, MessageDetail.SHORT, Optional.empty()));
   }
 }

@@ -1,11 +1,7 @@
 package labkit.explain.code;
 
-import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalInt;
 import labkit.explain.code.Heap.Shadow;
-import labkit.explain.code.Step.Input;
-import labkit.explain.code.Step.Link;
 import org.jspecify.annotations.Nullable;
 
 /** Records the steps of one call of one method, and links each to the steps that it depends on. */
@@ -23,24 +19,16 @@ final class Activation extends StateRecorder.Frame {
   /** For a lambda, the step that has captured its values. */
   private final @Nullable Step creator;
 
-  /** By slot, the step that has last written each local variable. */
-  private final @Nullable Step[] locals;
-
   /** By site, its latest step if it is a branch. */
   private final @Nullable Step[] branches;
 
-  /** Null unless the Code view needs this method's values. */
+  /** Null if the method's values cannot be recorded. */
   private final @Nullable ValueFrame values;
 
   private @Nullable Step current;
 
-  // The call that is in progress outside the solution, if any.
+  /** The call that is in progress outside the solution, if any. */
   private @Nullable ForeignCall call;
-  private @Nullable Shadow receiver;
-  private Cell.@Nullable Write receiverBefore;
-
-  /** Records a removal once it has returned, if it has removed anything. */
-  private @Nullable Runnable removal;
 
   Activation(
       Recorder recorder, ThreadSteps thread, int server, Method method, @Nullable Step creator) {
@@ -57,10 +45,12 @@ final class Activation extends StateRecorder.Frame {
         && caller.site.callees.contains(method)) {
       caller.site.reached.add(method);
     }
-    locals = new Step[method.localCount];
+
     branches = new Step[method.sites.size()];
     values =
-        method.expressions.isEmpty() || recorder.state.isOver
+        method.expressions.isEmpty()
+                || recorder.program.detail == Program.Detail.STEPS
+                || recorder.state.isOver
             ? null
             : new ValueFrame(
                 recorder.values, method, server, parent == null ? null : parent.values, creator);
@@ -95,24 +85,14 @@ final class Activation extends StateRecorder.Frame {
         thread.onCaught(innermost);
       }
       if (site.continuesExpression || previous.exit == null) {
-        link(Link.LOCAL, previous);
+        step.addInput(previous);
       }
     }
     for (int i = 0; i < site.guards.size(); i++) {
-      Step branch = branches[site.guards.get(i).from.index];
+      Step branch = branches[site.guards.get(i).from().index];
       if (branch != null && (step.guard == null || branch.number > step.guard.number)) {
         step.guard = branch;
       }
-    }
-    boolean readsArgument = false;
-    for (int i = 0; i < site.localsRead.size(); i++) {
-      int slot = site.localsRead.get(i);
-      link(Link.LOCAL, locals[slot]);
-      readsArgument |= locals[slot] == null && (slot > 0 || site.method.isStatic);
-    }
-    if (readsArgument) {
-      link(Link.ARGUMENT, caller);
-      link(Link.ARGUMENT, Objects.equals(creator, caller) ? null : creator);
     }
   }
 
@@ -126,6 +106,7 @@ final class Activation extends StateRecorder.Frame {
               ? caller.call.incarnation
               : recorder.incarnationOf(server);
       step.call.self = parent != null && caller != null ? caller.call.self : null;
+      step.call.creator = creator;
       step.call.handledRpc = parent == null ? thread.requestId : Step.NO_RPC;
     } else if (!recorder.state.isOver) {
       step.follow(current);
@@ -138,14 +119,11 @@ final class Activation extends StateRecorder.Frame {
 
   private void finish(Step step, Site next) {
     Site site = step.site;
-    for (int i = 0; i < site.localsWritten.size(); i++) {
-      locals[site.localsWritten.get(i)] = step;
-    }
+
     for (int i = 0; i < site.exits.size(); i++) {
       Site.Edge edge = site.exits.get(i);
-      if (edge.to.equals(next)) {
+      if (edge.to().equals(next)) {
         step.exit = edge;
-        edge.firstNanos = Math.min(edge.firstNanos, step.nanos);
       }
     }
     if (site.isBranch()) {
@@ -154,83 +132,37 @@ final class Activation extends StateRecorder.Frame {
     }
   }
 
-  void link(Link link, @Nullable Step source) {
-    if (source != null) {
-      add(link, source, null, null);
-    }
-  }
-
-  private void add(
-      Link link, @Nullable Step source, @Nullable Cell cell, Cell.@Nullable Write write) {
-    Step step = current;
-    if (step == null || step.equals(source)) {
-      return;
-    }
-    if (source != null && source.number > step.number) {
-      Step firstPart = step;
-      step = start(step.site);
+  /** If other steps have run in the middle of the current one, continues it with a new step. */
+  private @Nullable Step resume() {
+    Step firstPart = current;
+    if (firstPart != null && firstPart.number < recorder.stepCount() - 1) {
+      Step step = start(firstPart.site);
       step.guard = firstPart.guard;
-      step.inputs = new Input(Link.LOCAL, firstPart, null, null, null);
+      step.addInput(firstPart);
     }
-    step.inputs = new Input(link, source, cell, write, step.inputs);
+    return current;
   }
 
-  private void read(Cell cell) {
-    Cell.Write write = cell.latest;
-
-    add(Link.STATE, write == null ? null : write.step(), cell, write);
+  /** The source has returned a result to this call, or has built the reply to its RPC. */
+  private void onResult(Step source) {
+    Step step = resume();
+    if (step != null) {
+      step.addInput(source);
+    }
   }
 
   @Override
   public void read(@Nullable Object owner, int number) {
-    Variable field = recorder.program.variables.get(number);
     if (values != null) {
-      values.outgoing.onFieldRead(field);
-    }
-    Shadow shadow = recorder.heap.find(owner, server);
-    Cell cell = shadow == null ? null : shadow.findField(field);
-    if (field.kind() == Variable.Kind.FIELD && cell == null) {
-      cell = recorder.heap.of(owner, server).field(field);
-    }
-    if (cell != null) {
-      read(cell);
-    }
-    if (shadow != null && (cell == null || cell.latest == null)) {
-      link(Link.CREATION, shadow.creation);
+      values.outgoing.onFieldRead(recorder.program.variables.get(number));
     }
   }
 
   @Override
   public void write(@Nullable Object owner, @Nullable Object value, int number) {
     super.write(owner, value, number);
-    Variable field = recorder.program.variables.get(number);
-    if (current != null) {
-      current.write = recorder.heap.of(owner, server).field(field).assign(current, value);
-    }
     if (Heap.hasIdentity(value)) {
-      recorder.heap.of(value, server).contents.variable = field;
-    }
-  }
-
-  @Override
-  public void readElement(@Nullable Object array, int index) {
-    Shadow shadow = array == null ? null : recorder.heap.find(array, server);
-    if (shadow != null) {
-      read(shadow.element(index));
-    }
-  }
-
-  @Override
-  public void writeElement(@Nullable Object array, int index, @Nullable Object value) {
-    super.writeElement(array, index, value);
-    Step step = current;
-    if (array != null && step != null) {
-      Shadow shadow = recorder.heap.of(array, server);
-      Object stored = array instanceof boolean[] ? Objects.equals(value, 1) : value;
-      step.write = shadow.element(index).assign(step, stored);
-      if (step.write.isChange()) {
-        shadow.contents.change(step, "");
-      }
+      recorder.heap.of(value, server).variable = recorder.program.variables.get(number);
     }
   }
 
@@ -239,78 +171,17 @@ final class Activation extends StateRecorder.Frame {
     super.call(operands, number);
     ForeignCall foreign = recorder.program.calls.get(number);
     call = foreign;
-    receiver = null;
-    removal = null;
-    for (int i = 0; i < operands.length; i++) {
-      Object operand = operands[i];
-      if (operand != null && Heap.hasIdentity(operand)) {
-        boolean isChanged = foreign.changed().contains(i);
-        boolean isChannel = i == 0 && foreign.channel() != null;
-        Shadow shadow =
-            isChanged || isChannel
-                ? recorder.heap.of(operand, server)
-                : recorder.heap.find(operand, server);
-        if (shadow != null) {
-          if (isChannel && shadow.contents.variable == null) {
-            shadow.contents.variable = foreign.channel();
-          }
-          Object key = i == 0 ? foreign.keyAmong(operands) : null;
-          Cell cell =
-              key != null && operand instanceof Map<?, ?> map
-                  ? shadow.entry(map, key)
-                  : shadow.contents;
-          // What is sent does not depend on what was sent before.
-          if (!(isChanged && isChannel)) {
-            if (cell.latest != null || cell.variable != null) {
-              read(cell);
-            }
-            link(Link.CREATION, shadow.creation);
-          }
-          if (isChanged) {
-            beforeChange(operand, shadow, cell, foreign.name());
-          }
-          receiver = i == 0 ? shadow : receiver;
-        }
+    if (foreign.channel() != null && Heap.hasIdentity(operands[0])) {
+      Shadow channel = recorder.heap.of(operands[0], server);
+      channel.variable = Objects.requireNonNullElse(channel.variable, foreign.channel());
+      if (current != null) {
+        current.lastCall = new Step.ChannelCall(channel, foreign.name());
+        recorder.onForeignCall(current, foreign);
       }
-    }
-    receiverBefore = receiver == null ? null : receiver.contents.latest;
-    if (current != null) {
-      recorder.onForeignCall(current, foreign);
-    }
-  }
-
-  private void beforeChange(Object operand, Shadow shadow, Cell cell, String method) {
-    Object whole = shadow.map == null ? operand : shadow.map;
-    OptionalInt size = Cell.sizeOf(whole);
-    if (size.isPresent() && method.startsWith("remove")) {
-      removal =
-          () -> {
-            if (!Cell.sizeOf(whole).equals(size)) {
-              change(operand, shadow, cell, method);
-            }
-          };
-    } else if (!OutgoingCall.isCompleted(operand)) {
-      change(operand, shadow, cell, method);
-    }
-  }
-
-  private void change(Object operand, Shadow shadow, Cell cell, String method) {
-    Step step = current;
-    if (step == null) {
-      return;
-    }
-    Cell.Write write = shadow.contents.change(step, method);
-    step.write = cell.isEntry ? cell.change(step, method) : write;
-
-    if (operand.getClass().isArray()) {
-      shadow.changeAllElements(write);
-    } else if (!cell.isEntry) {
-      shadow.changeAllEntries(write);
     }
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // any newer write counts
   public void returned(@Nullable Object result) {
     super.returned(result);
     thread.top = this;
@@ -318,47 +189,28 @@ final class Activation extends StateRecorder.Frame {
       return;
     }
     thread.latest = current;
-    if (removal != null) {
-      removal.run();
-      removal = null;
+    if (thread.reply != null) {
+      onResult(thread.reply);
     }
-    link(Link.RESULT, thread.reply);
     if (values != null) {
       values.outgoing.onReply(thread.reply);
     }
     thread.reply = null;
-    if (receiver != null
-        && call.changed().isEmpty()
-        && receiver.contents.latest != receiverBefore) {
-      read(receiver.contents); // another thread has ended the wait
-    }
-    if (Heap.hasIdentity(result) && !(receiver != null && call.returnsView())) {
-      Shadow shadow = recorder.heap.find(result, server);
-      link(Link.CREATION, shadow == null ? null : shadow.creation);
-    }
     call = null;
-  }
-
-  @Override
-  public void created(Object object) {
-    Step step = current;
-    if (step != null && Heap.hasIdentity(object)) {
-      recorder.heap.of(object, server).creation = step;
-    }
-  }
-
-  @Override
-  public void captured(@Nullable Object[] values, int method) {
-    if (current != null) {
-      recorder.lambdas.add(method, values, current);
-    }
   }
 
   @Override
   public void evaluated(@Nullable Object result, int expression) {
     ValueFrame frame = values;
     if (frame != null) {
-      recorder.state.inspect(() -> frame.onEvaluated(current, expression, result));
+      // What it reads may be newer than the current step.
+      Step step =
+          current != null
+                  && current.site.method.expressions.get(expression).isRead()
+                  && !recorder.state.isOver
+              ? resume()
+              : current;
+      recorder.state.inspect(() -> frame.onEvaluated(step, expression, result));
     }
   }
 
@@ -382,7 +234,7 @@ final class Activation extends StateRecorder.Frame {
     if (last != null
         && parent != null
         && (last.site.returnsValue || last.site.method.isConstructor())) {
-      parent.link(Link.RESULT, last);
+      parent.onResult(last);
     }
   }
 }

@@ -55,7 +55,7 @@ final class CallFinder {
       return recording.last(it -> it.thread == thread && begin <= it.number && it.number < end);
     }
     // A killed server is called on the test's own thread.
-    return recording.steps.stream()
+    return recording.steps().stream()
         .filter(it -> it.nanos >= call.nanos() && it.equals(it.call.first))
         .filter(it -> it.site.method.name.equals(call.method()))
         .filter(it -> it.server < 0 || call.receiver().server().equals(Optional.of(it.server)))

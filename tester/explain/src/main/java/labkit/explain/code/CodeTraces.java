@@ -33,7 +33,7 @@ public final class CodeTraces {
 
   private CodeTraces(Recording recording, List<Start> starts, List<Step> waiting) {
     this.recording = recording;
-    waits = new Waits(recording.program);
+    waits = new Waits(recording.program());
     excerpt = new Excerpt(recording, starts.stream().map(Start::step).toList(), waiting, waits);
     steps = excerpt.steps();
     states = new StateExport(recording, steps);
@@ -43,7 +43,7 @@ public final class CodeTraces {
   /** Empty if none of the solution's code has run. Call this once for a recording. */
   static Optional<CodeTrace> of(
       Recording recording, Symptom symptom, List<Lead> suspects, boolean isSameRun) {
-    if (recording.steps.isEmpty()) {
+    if (recording.steps().isEmpty()) {
       return Optional.empty();
     }
     List<Step> waiting = symptom.blockedThreads().toList();
@@ -64,7 +64,7 @@ public final class CodeTraces {
 
   private CodeTrace build(
       List<Start> starts, List<Step> waiting, List<LockWait> lockWaits, boolean isSameRun) {
-    Program program = recording.program;
+    Program program = recording.program();
     Map<Step, Integer> callIndexes = new HashMap<>();
     List<CodeTrace.Call> calls = new ArrayList<>();
     List<CodeTrace.Step> rows = new ArrayList<>();
@@ -131,8 +131,8 @@ public final class CodeTraces {
                 new CodeTrace.LockWait(
                     indexOf(it.step()), it.holder(), indexOf(it.taken()), indexOf(it.position())))
             .toList(),
-        recording.steps.getFirst().number == 0 ? 0 : recording.steps.getFirst().nanos / 1000,
-        recording.endNanos / 1000,
+        recording.steps().getFirst().number == 0 ? 0 : recording.steps().getFirst().nanos / 1000,
+        recording.endNanos() / 1000,
         isSameRun);
   }
 
@@ -151,7 +151,9 @@ public final class CodeTraces {
         site.method.number,
         site.line,
         site.loopEnd(),
-        site.guards.stream().map(it -> new CodeTrace.Edge(it.from.number, it.to.number)).toList(),
+        site.guards.stream()
+            .map(it -> new CodeTrace.Edge(it.from().number, it.to().number))
+            .toList(),
         site.isEmpty(),
         0 < site.line && site.line <= source.size() && isSilent(site, source.get(site.line - 1)),
         site.callees.stream().map(it -> it.number).distinct().toList(),

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The values that were stored in one object, and the values as which it was stored in others. */
@@ -14,7 +17,19 @@ final class Contents {
 
   private record Insertion(int container, Value value) {}
 
+  /** A larger array counts as one cell. A smaller one usually has an element for each server. */
+  private static final int MAX_SEPARATE_ELEMENTS = 16;
+
   final int id;
+
+  /** Changes whenever a call changes any part of it. */
+  final Cell whole = new Cell();
+
+  /** By field name, index or key. */
+  private final Map<Object, Cell> cells = new HashMap<>(2);
+
+  /** The map whose keys those are, if any. Its views share these contents. */
+  @Nullable Map<?, ?> map;
 
   /** By field name, index or key. */
   final Map<Object, Value> parts = new HashMap<>(4);
@@ -38,6 +53,36 @@ final class Contents {
 
   Contents(int id) {
     this.id = id;
+  }
+
+  /** The key is null for the whole. */
+  Cell cell(@Nullable Object key) {
+    return key == null
+            || (map == null && key instanceof Integer index && index >= MAX_SEPARATE_ELEMENTS)
+        ? whole
+        : cells.computeIfAbsent(key, _ -> new Cell());
+  }
+
+  /** Records a call that has changed one of a map's entries, or else any number of parts. */
+  void onChanged(Value change) {
+    whole.add(change);
+    if (change.key != null) {
+      cell(change.key).add(change);
+      return;
+    }
+    // Asking any other map could take a lock, or call a comparator of the solution.
+    Map<?, ?> survivors =
+        change.isRemoval()
+                && (map instanceof HashMap
+                    || map instanceof ConcurrentHashMap
+                    || (map instanceof TreeMap<?, ?> sorted && sorted.comparator() == null))
+            ? map
+            : Map.of();
+    for (Object key : List.copyOf(cells.keySet())) {
+      if (!survivors.containsKey(key)) {
+        Objects.requireNonNull(map == null ? cells.get(key) : cells.remove(key)).add(change);
+      }
+    }
   }
 
   /** Keeps the first container, which is usually the lasting one, and the latest few. */

@@ -15,7 +15,7 @@ final class ControlDependence {
     BitSet[] inevitable = postDominators(method.sites);
     for (Site branch : method.sites) {
       for (Site.Edge edge : branch.isBranch() ? branch.exits : List.<Site.Edge>of()) {
-        inevitable[edge.to.index].stream()
+        inevitable[edge.to().index].stream()
             .filter(index -> index == branch.index || !inevitable[branch.index].get(index))
             .forEach(index -> method.sites.get(index).guards.add(edge));
       }
@@ -34,7 +34,7 @@ final class ControlDependence {
       hasChanged = false;
       for (Site site : sites.reversed()) {
         BitSet common = ends.get(site.index) ? new BitSet() : (BitSet) sets[site.index].clone();
-        site.exits.forEach(edge -> common.and(sets[edge.to.index]));
+        site.exits.forEach(edge -> common.and(sets[edge.to().index]));
         common.set(site.index);
         hasChanged |= !common.equals(sets[site.index]);
         sets[site.index] = common;
@@ -51,12 +51,12 @@ final class ControlDependence {
     for (int before = -1; before != canEnd.cardinality(); ) {
       before = canEnd.cardinality();
       sites.reversed().stream()
-          .filter(site -> site.exits.stream().anyMatch(edge -> canEnd.get(edge.to.index)))
+          .filter(site -> site.exits.stream().anyMatch(edge -> canEnd.get(edge.to().index)))
           .forEach(site -> canEnd.set(site.index));
     }
     sites.stream()
         .filter(site -> !canEnd.get(site.index))
-        .filter(site -> site.exits.stream().anyMatch(edge -> edge.to.index <= site.index))
+        .filter(site -> site.exits.stream().anyMatch(edge -> edge.to().index <= site.index))
         .forEach(site -> ends.set(site.index));
     return ends;
   }

@@ -32,9 +32,6 @@ final class Excerpt {
   private static final int MAX_CHANGES_PER_READ = 3;
   private static final int MAX_GUARDS_PER_READ = 4;
 
-  /** Leaves out a branch that is several calls away from the change. */
-  private static final double MIN_GUARD_WEIGHT = 0.3;
-
   /** A stream may call a lambda for each entry of a log. */
   private static final int MAX_CALLEES = 8;
 
@@ -47,11 +44,11 @@ final class Excerpt {
 
   Excerpt(Recording recording, List<Step> starts, List<Step> waiting, Waits waits) {
 
-    skips = recording.skips();
-    lastNumber = recording.steps.getLast().number;
+    skips = new Skips(recording);
+    lastNumber = recording.steps().getLast().number;
     starts.forEach(step -> offer(step, 0));
     Set<Step> blocked = new HashSet<>(waiting);
-    for (Step step : recording.steps) {
+    for (Step step : recording.steps()) {
       boolean isCutShort = step.isUnfinished() && !blocked.contains(step);
       lastRuns
           .computeIfAbsent(step.site, _ -> new TreeMap<>())
@@ -72,11 +69,13 @@ final class Excerpt {
     Set<Integer> servers = starts.stream().map(it -> it.home().server).collect(Collectors.toSet());
     Stream.concat(
             waiting.stream(),
-            recording.program.sites.stream().flatMap(it -> lastRunsOf(it).stream()))
+            recording.program().sites.stream().flatMap(it -> lastRunsOf(it).stream()))
         .forEach(
             it -> offer(it, CLICKS_TO_RARE_STEP - (servers.contains(it.home().server) ? 1 : 0)));
     keepNearest();
-    recording.steps.reversed().stream().takeWhile(_ -> kept.size() < MAX_STEPS).forEach(kept::add);
+    recording.steps().reversed().stream()
+        .takeWhile(_ -> kept.size() < MAX_STEPS)
+        .forEach(kept::add);
   }
 
   /** Oldest first. */
@@ -106,11 +105,6 @@ final class Excerpt {
     boolean isWaiting = read.step.next == null && !read.step.site.exits.isEmpty();
     return skips
         .between(variable, read.step.server, after, isWaiting ? lastNumber : read.step.number)
-        .stream()
-        .filter(it -> it.skip().weight() >= MIN_GUARD_WEIGHT)
-        .sorted(Comparator.comparingDouble(it -> -it.skip().weight()))
-        .map(Skips.Skipped::step)
-        .distinct()
         .limit(MAX_GUARDS_PER_READ)
         .toList();
   }

@@ -4,6 +4,8 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An instruction that produces or stores a value, and the expressions that it consumes. */
@@ -58,6 +60,9 @@ final class Expression {
   @Nullable Variable variable;
   @Nullable ForeignCall foreignCall;
 
+  /** For a lambda or a method reference, what it runs if that is the solution's. */
+  @Nullable Method body;
+
   /** Whether it is a method reference that changes its operand, such as {@code data::put}. */
   boolean isBoundMutator;
 
@@ -84,13 +89,38 @@ final class Expression {
     return !operands.isEmpty() && operands.getFirst().isReceiver;
   }
 
+  boolean isVariable() {
+    return kind == Kind.LOCAL || kind == Kind.FIELD || kind == Kind.ELEMENT;
+  }
+
   boolean isAssignment() {
     return kind == Kind.SET_LOCAL || kind == Kind.SET_FIELD || kind == Kind.SET_ELEMENT;
+  }
+
+  /** Whether its result may come from the heap. */
+  boolean isRead() {
+    return kind == Kind.FIELD || kind == Kind.ELEMENT || (kind == Kind.CALL && hasResult());
   }
 
   /** Whether it leaves a value on the operand stack. */
   boolean hasResult() {
     return !isAssignment() && kind != Kind.RETURN && !type.equals(ConstantDescs.CD_void);
+  }
+
+  /** For a call outside the solution, the positions of the operands that it may change. */
+  List<Integer> changedOperands() {
+    return Stream.ofNullable(foreignCall)
+        .flatMap(it -> it.changed().stream())
+        .map(it -> hasReceiver() ? it : it - 1)
+        .filter(it -> 0 <= it && it < operands.size())
+        .toList();
+  }
+
+  /** The field that it reads or, as in {@code log.subList(0, n)}, that its receiver comes from. */
+  Optional<Variable> fieldBehind() {
+    return variable != null || !hasReceiver()
+        ? Optional.ofNullable(variable)
+        : operands.getFirst().fieldBehind();
   }
 
   boolean isRpc() {

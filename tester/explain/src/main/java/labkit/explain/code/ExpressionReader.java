@@ -113,10 +113,9 @@ final class ExpressionReader {
   }
 
   private void readBody() {
-    code.exceptionHandlers()
-        .forEach(it ->
-            stacksAtTargets.put(
-                code.labelToBci(it.handler()), List.of(computed(CD_Object, ELIDED, 0))));
+    List<Integer> handlers =
+        code.exceptionHandlers().stream().map(it -> code.labelToBci(it.handler())).toList();
+    handlers.forEach(it -> stacksAtTargets.put(it, List.of(computed(CD_Object, ELIDED, 0))));
     int count = 0;
     boolean fallsThrough = true;
     for (CodeElement element : code) {
@@ -127,6 +126,7 @@ final class ExpressionReader {
           }
           stack = new ArrayList<>(stacksAtTargets.get(offset));
         }
+        method.hasOperands.set(count, !stack.isEmpty() && !handlers.contains(offset));
         offset += instruction.sizeInBytes();
         Expression expression = expressionOf(instruction);
         if (expression != null && expression.hasResult()) {
@@ -324,6 +324,7 @@ final class ExpressionReader {
             pop(call.typeSymbol().parameterCount()));
     Optional<String> mutator = program.mutatorOf(call);
     result.name = body.map(it -> it.name).or(() -> mutator).orElse("");
+    result.body = body.orElse(null);
     result.isBoundMutator = mutator.isPresent();
     return result;
   }

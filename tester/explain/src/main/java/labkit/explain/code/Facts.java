@@ -32,33 +32,24 @@ record Facts(boolean showsTimes) {
   }
 
   /** Says what the line changed, and continues that sentence with the ending. */
-  Lead ofChange(Cell.Write write, Lead.Role role, String ending) {
-    return of(write.step(), role, describe(write) + ending);
+  Lead ofChange(Value change, Lead.Role role, String ending) {
+    return of(change.step, role, describe(change) + ending);
   }
 
   private String when(long nanos) {
     return showsTimes ? String.format(Locale.ROOT, " at %.3f s", nanos / 1e9) : "";
   }
 
-  private static String describe(Cell.Write write) {
-    Cell cell = write.cell();
-    Variable variable = cell.variable;
-    if (!write.method().isEmpty()) {
-      boolean isInField = variable != null && variable.isField() && !write.isSignal();
-      return "called %s()".formatted(write.method()) + (isInField ? " on " + cell.name() : "");
+  private static String describe(Value change) {
+    if (!change.expression.isAssignment()) {
+      boolean isInField =
+          change.variable != null && change.variable.isField() && !change.isSignal();
+      return "called %s()".formatted(change.expression.name)
+          + (isInField ? " on " + change.target() : "");
     }
-    String value =
-        switch (write.value()) {
-          case Integer number when variable != null && variable.isBoolean() ->
-              String.valueOf(number != 0);
-          case Enum<?> constant -> constant.name();
-          case Class<?> type -> type.equals(Void.class) ? "null" : "";
-          case null -> "";
-          default -> write.value().toString();
-        };
-    return value.isEmpty()
-        ? "changed " + cell.name()
-        : "set %s to %s".formatted(cell.name(), value);
+    return Previews.isScalar(change.preview)
+        ? "set %s to %s".formatted(change.target(), Previews.format(change.preview, change.type))
+        : "changed " + change.target();
   }
 
   // ---- The values behind it
@@ -108,8 +99,7 @@ record Facts(boolean showsTimes) {
     return value.isShown()
         && expression.kind != Expression.Kind.PARAMETER
         && !expression.isReceiver
-        && (Previews.isScalar(value.preview)
-            || Previews.format(value.preview).matches(".*[\\[{.].*"));
+        && Previews.hasContents(value.preview);
   }
 
   /** The steps from this one until its call leaves the line, or repeats it. */

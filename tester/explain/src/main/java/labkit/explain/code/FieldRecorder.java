@@ -20,7 +20,6 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.FieldChange;
 import labkit.events.FieldChange.Kind;
-import labkit.events.FieldHistory;
 import labkit.events.LogLine;
 import labkit.events.RecordedEvent;
 import labkit.explain.code.FieldFrame.Context;
@@ -37,6 +36,7 @@ import labkit.simulator.fields.Shape;
 import labkit.simulator.fields.SolutionOutline;
 import labkit.simulator.hooks.Hooks;
 import labkit.simulator.hooks.StepHooks;
+import labkit.timeline.FieldHistory;
 import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +54,13 @@ public final class FieldRecorder extends StateRecorder implements StepHooks.List
   private static final String DIVERGED =
       "the run went differently when it was repeated to record fields; use -twice to find out why";
 
-  /** One object's field. The server is empty if it is static or belongs to a client. */
-  record SelectedField(FieldChange.Variable variable, Optional<Caller> server, FieldValue value) {}
+  /**
+   * One object's field.
+   *
+   * @param server empty if it is static or belongs to a client
+   * @param isNamed false if only {@code all} selects it
+   */
+  record SelectedField(FieldChange.Variable variable, Optional<Caller> server, boolean isNamed) {}
 
   /**
    * One lifetime of a server, or all the clients together. An object belongs to the one that
@@ -93,11 +98,10 @@ public final class FieldRecorder extends StateRecorder implements StepHooks.List
   private boolean hasReachedStop;
   private boolean wasSameRun;
 
-  private FieldRecorder(FieldSelection selection, @Nullable Stop stop) {
-    super(new Program(selection.solution));
+  private FieldRecorder(Program program, FieldSelection selection, @Nullable Stop stop) {
+    super(program, new Previews(program, /* maxScalars= */ 30, /* maxOthers= */ 6));
     this.selection = selection;
     this.stop = stop;
-    program.prepareForFields();
   }
 
   /**
@@ -106,7 +110,10 @@ public final class FieldRecorder extends StateRecorder implements StepHooks.List
    * @param replay repeats the run, and returns whether it went the same way as before
    */
   public static FieldHistory record(FieldQuery query, BooleanSupplier replay) {
-    FieldRecorder recorder = new FieldRecorder(new FieldSelection(query), query.stop());
+    FieldSelection selection = new FieldSelection(query);
+    FieldRecorder recorder =
+        new FieldRecorder(
+            new Program(selection.solution, Program.Detail.FIELDS), selection, query.stop());
     Runnable run = () -> recorder.wasSameRun = replay.getAsBoolean();
     if (!StepRecording.tryRun(recorder.program, recorder, recorder::onEvent, run)) {
       return FieldHistory.empty(List.of("your classes could not be instrumented to record fields"));
@@ -227,16 +234,15 @@ public final class FieldRecorder extends StateRecorder implements StepHooks.List
       numberedTypes.add(type);
     }
     boolean isNamed = selectors.stream().anyMatch(it -> it.field() != null || it.type() != null);
-    FieldValue value = new FieldValue(program.shapes, holder, field, isNamed);
+
     @Nullable Object[] initial = {Array.get(Array.newInstance(field.getType(), 1), 0)};
-    ObjectHistory history = new ObjectHistory(holder, value.shape);
+    ObjectHistory history = new ObjectHistory(holder, new Shape(field));
     history.current.add(
         new ObjectHistory.Part(new Shape.Contents(new Object[] {field}, initial, 1), 0, null, now));
     budget.replaceValues(0, 1);
     shadowOf(variable.isStatic() ? null : holder).histories.add(history);
-    SelectedField selected = new SelectedField(variable, scope.server, value);
-    scope.watches.add(new Watch(this, selected, history));
-    add(Kind.DEFAULT_VALUE, selected, "", value.part(initial[0]));
+    scope.watches.add(new Watch(this, new SelectedField(variable, scope.server, isNamed), history));
+    add(Kind.DEFAULT_VALUE, scope.watches.getLast(), "");
   }
 
   @SuppressWarnings("ReferenceEquality")
@@ -319,13 +325,13 @@ public final class FieldRecorder extends StateRecorder implements StepHooks.List
     for (Watch watch : List.copyOf(history.watches)) {
       for (String difference : watch.onChange(change)) {
         Kind kind = watch.isRoot() ? Kind.ASSIGNMENT : Kind.CONTENTS;
-        add(kind, watch.field, difference + (isCatchingUp ? SET_EARLIER : ""), watch.field.value);
+        add(kind, watch, difference + (isCatchingUp ? SET_EARLIER : ""));
         reach(Stop.Kind.CHANGE, changeCount);
       }
     }
   }
 
-  private void add(Kind kind, SelectedField field, String difference, FieldValue value) {
+  private void add(Kind kind, Watch watch, String difference) {
     budget.spend(Budget.PER_CHANGE);
     Context thread = Context.running();
     Caller actor =
@@ -339,10 +345,10 @@ public final class FieldRecorder extends StateRecorder implements StepHooks.List
             kind == Kind.DEFAULT_VALUE ? 0 : ++changeCount,
             lastEvent,
             nowNanos,
-            field.server.orElse(actor),
-            field.variable,
+            watch.field.server.orElse(actor),
+            watch.field.variable,
             difference,
-            value.format(FieldValue.FULL_LENGTH),
+            watch.formatField(),
             kind == Kind.DEFAULT_VALUE ? "" : describeStack().intern(),
             thread.describeRpc()));
   }

@@ -4,8 +4,6 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ConstantDescs;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,11 +46,6 @@ record ForeignCall(
   private static final Pattern VIEW =
       Pattern.compile(
           "(sub|head|tail|descending)[A-Z].*|.*[iI]terator|keySet|values|entrySet|reversed");
-
-  private static final Set<String> KEYED =
-      Set.of(
-          "get getOrDefault containsKey put putIfAbsent remove replace merge compute computeIfAbsent computeIfPresent"
-              .split(" ", -1));
 
   ForeignCall {
     changed = List.copyOf(changed);
@@ -97,16 +90,6 @@ record ForeignCall(
 
   static boolean isView(String method) {
     return VIEW.matcher(method).matches();
-  }
-
-  /** The key of a call that reads or changes only one of a map's entries, if it is a scalar. */
-  @Nullable Object keyAmong(@Nullable Object[] operands) {
-    return operands.length > 1
-            && operands[0] instanceof Map
-            && KEYED.contains(name)
-            && Previews.isScalar(operands[1])
-        ? operands[1]
-        : null;
   }
 
   /** Such a call leaves the fields of its receiver as they are. */

@@ -5,7 +5,7 @@ import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -57,24 +57,19 @@ public final class Investigation {
    *
    * @param proof what an experiment has shown, if anything
    * @param leads the lines that have a role in the failure
-   * @param trace takes a while, so the lines can be printed first; call it at most once
-   * @param problem why something that was wanted is missing
+   * @param trace marks the given lines. It takes a while, so call it after printing them, and only
+   *     once.
+   * @param problem why the trace or some lines are missing
    */
   public record Answer(
       Optional<String> proof,
       List<Lead> leads,
-      Supplier<Optional<CodeTrace>> trace,
+      Function<List<Lead>, Optional<CodeTrace>> trace,
       Optional<String> problem) {
 
     public Answer {
       leads = List.copyOf(leads);
     }
-  }
-
-  /** What an answer may contain besides a proof. */
-  public enum Product {
-    SUSPECT_LINES,
-    CODE_TRACE
   }
 
   /** How often to check for the hang, to spare the rest of a run that lasts until its limit. */
@@ -96,7 +91,6 @@ public final class Investigation {
   private final Optional<CallFinder> callFinder;
 
   private @Nullable Recording recording;
-  private Optional<LostWakeup> lostWakeup = Optional.empty();
 
   private @Nullable HangAnalysis hang;
 
@@ -146,23 +140,19 @@ public final class Investigation {
   public static Answer answer(
       Question question,
       List<String> classes,
-      Set<Product> wanted,
       Duration cpuLimit,
       Supplier<Optional<Throwable>> replay) {
     Inspection.setCpuLimit(cpuLimit);
     try {
       SolutionOutline solution = new SolutionOutline(classes);
-      Program program = new Program(solution);
-      program.includeValues();
+      Program program = new Program(solution, Program.Detail.STEPS_AND_VALUES);
       Investigation investigation = new Investigation(question, program);
-      if (investigation.tryFollow(replay)) {
-        return investigation.conclusion(wanted);
+      if (!investigation.tryFollow(replay)) {
+        // A huge method may have room for the hooks for steps, but not for those for values.
+        investigation = new Investigation(question, new Program(solution, Program.Detail.STEPS));
+        boolean _ = investigation.tryFollow(replay);
       }
-      // A huge method may have room for the hooks for steps, but not for those for values.
-      Investigation second = new Investigation(question, new Program(solution));
-      boolean _ = second.tryFollow(replay);
-      return second.conclusion(
-          wanted.contains(Product.SUSPECT_LINES) ? Set.of(Product.SUSPECT_LINES) : Set.of());
+      return investigation.conclusion();
     } finally {
       Inspection.setCpuLimit(null);
     }
@@ -202,12 +192,12 @@ public final class Investigation {
         .reduce((_, cause) -> cause);
   }
 
-  private Answer conclusion(Set<Product> wanted) {
+  private Answer conclusion() {
     if (recording == null) {
-      return new Answer(Optional.empty(), List.of(), Optional::empty, Optional.of(NOT_REACHED));
+      return new Answer(
+          Optional.empty(), List.of(), _ -> Optional.empty(), Optional.of(NOT_REACHED));
     }
-    symptom.unwoken = lostWakeup.flatMap(LostWakeup::position).orElse(null);
-    symptom.missedChange = lostWakeup.flatMap(LostWakeup::change).orElse(null);
+
     Recording steps = recording;
     symptom.callEnd =
         callFinder
@@ -216,25 +206,16 @@ public final class Investigation {
             .orElse(null);
     // Waking threads throughout a slow run has changed its times.
     boolean showsTimes = !(question.holdup.orElse(null) instanceof OpenQuestion.Slow);
-    List<Lead> leads =
-        wanted.contains(Product.SUSPECT_LINES)
-            ? Suspects.leads(recording, symptom, showsTimes)
-            : List.of();
+    boolean hasValues =
+        recorder.program.detail != Program.Detail.STEPS && recorder.valueError().isEmpty();
     return new Answer(
-        lostWakeup.map(LostWakeup::proof),
-        leads,
-        wanted.contains(Product.CODE_TRACE) && recorder.valueError().isEmpty()
-            ? traceOf(recording, leads, showsTimes)
-            : Optional::empty,
+        symptom.lostWakeup.map(LostWakeup::proof),
+        Suspects.leads(steps, symptom, showsTimes),
+        leads -> hasValues ? CodeTraces.of(steps, symptom, leads, showsTimes) : Optional.empty(),
         recorder
             .valueError()
             .map(it -> "an internal error left the timeline without its Code view: " + it)
             .or(() -> Optional.of(CUT_OFF).filter(_ -> symptom.isCutOff)));
-  }
-
-  private Supplier<Optional<CodeTrace>> traceOf(
-      Recording steps, List<Lead> leads, boolean isSameRun) {
-    return () -> CodeTraces.of(steps, symptom, leads, isSameRun);
   }
 
   private void beforeFailure(EventLog log) {
@@ -270,8 +251,8 @@ public final class Investigation {
     }
     if (recording != null) {
       // The test may end before the experiment does, if it was waiting only for the woken thread.
-      if (hang != null && lostWakeup.isEmpty() && entry.event().isProgress()) {
-        lostWakeup = hang.lostWakeup();
+      if (hang != null && symptom.lostWakeup.isEmpty() && entry.event().isProgress()) {
+        symptom.lostWakeup = hang.lostWakeup();
       }
       return;
     }
@@ -287,7 +268,7 @@ public final class Investigation {
     }
     if (entry.event() instanceof Event.PeriodicTaskFailed death && isBlamed(death, entry.nanos())) {
       symptom.deadTask = cause.orElse(null);
-      if (death.exception().startsWith(ConcurrentModificationException.class.getSimpleName())) {
+      if (ConcurrentModificationException.class.isAssignableFrom(death.type())) {
         symptom.deadTasksView = cause.flatMap(StaleView::behind);
       }
     }
@@ -392,7 +373,7 @@ public final class Investigation {
 
   private void conclude(Experiment experiment) {
     try {
-      lostWakeup = experiment.run();
+      symptom.lostWakeup = experiment.run();
       takeSnapshot();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +23,7 @@ final class Lambdas {
   private final Map<Integer, Deque<Creation>> byBody = new HashMap<>();
 
   void add(int body, @Nullable Object[] values, Step step) {
-    Deque<Creation> creations = byBody.get(body);
-    if (creations == null) {
-      creations = new ArrayDeque<>();
-      byBody.put(body, creations);
-    }
+    Deque<Creation> creations = byBody.computeIfAbsent(body, _ -> new ArrayDeque<>());
     creations.addFirst(new Creation(values, step));
     if (creations.size() > MAX_REMEMBERED) {
       creations.removeLast();
@@ -35,27 +32,17 @@ final class Lambdas {
 
   /** The body's arguments start with the captured values. */
   @Nullable Step creatorOf(int body, @Nullable Object[] arguments) {
-    Deque<Creation> creations = byBody.get(body);
-    if (creations != null) {
-      for (Creation creation : creations) {
-        if (areSame(creation.values, arguments)) {
-          return creation.step;
-        }
+    for (Creation creation : byBody.getOrDefault(body, new ArrayDeque<>(0))) {
+      if (areSame(creation.values, arguments)) {
+        return creation.step;
       }
     }
     return null;
   }
 
-  @SuppressWarnings("ReferenceEquality") // equals() could be the solution's code
+  /** Boxing may have made two objects of one value. */
   private static boolean areSame(@Nullable Object[] first, @Nullable Object[] second) {
-    for (int i = 0; i < first.length; i++) {
-      Object value = first[i];
-      boolean isBoxed =
-          value instanceof Integer || value instanceof Long || value instanceof Double;
-      if (value != null && isBoxed ? !value.equals(second[i]) : value != second[i]) {
-        return false;
-      }
-    }
-    return true;
+    return IntStream.range(0, first.length)
+        .allMatch(i -> ObjectHistory.Part.areSame(first[i], second[i]));
   }
 }

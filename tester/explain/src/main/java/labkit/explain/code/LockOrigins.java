@@ -1,7 +1,5 @@
 package labkit.explain.code;
 
-import java.lang.classfile.instruction.FieldInstruction;
-import java.lang.classfile.instruction.InvokeInstruction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -82,7 +80,7 @@ final class LockOrigins implements Inspection.LockListener {
 
   /** The lines behind the locks that have been wanted for some time. */
   Stream<Lead> describeWanted(Recording recording, Duration atLeast) {
-    List<Origin> wanted = wanted(recording.endNanos, atLeast);
+    List<Origin> wanted = wanted(recording.endNanos(), atLeast);
     // Both sides of a deadlock must fit.
     int maxFrames = wanted.size() == 1 ? MAX_FRAMES_OF_HOLDER : 1;
     return wanted.stream().flatMap(it -> describe(it, recording, maxFrames));
@@ -152,9 +150,9 @@ final class LockOrigins implements Inspection.LockListener {
 
   /** The simulator does not report reentrant acquisitions, so this pairs the calls in the steps. */
   private static Optional<Step> secondAcquisition(Step first, Recording recording) {
-    Optional<String> lock = lockField(first.site, "lock");
+    Optional<Variable> lock = lockField(first.site, "lock");
     List<Step> unmatched = new ArrayList<>();
-    for (Step step : recording.steps) {
+    for (Step step : recording.steps()) {
       boolean isContinued =
           step.previous != null
               && step.previous.site.equals(step.site)
@@ -176,15 +174,11 @@ final class LockOrigins implements Inspection.LockListener {
   }
 
   /** The field on which a site calls the method, if it does. */
-  private static Optional<String> lockField(Site site, String method) {
-    for (int i = 1; i < site.code.size(); i++) {
-      if (site.code.get(i) instanceof InvokeInstruction call
-          && call.name().stringValue().startsWith(method)
-          && site.code.get(i - 1) instanceof FieldInstruction field) {
-        return Optional.of(field.owner().asInternalName() + "." + field.name());
-      }
-    }
-    return Optional.empty();
+  private static Optional<Variable> lockField(Site site, String method) {
+    return site.expressions.stream()
+        .filter(it -> it.kind == Expression.Kind.CALL && it.name.startsWith(method))
+        .flatMap(it -> it.fieldBehind().stream())
+        .findFirst();
   }
 
   private static List<StackTraceElement> editableFrames(StackTraceElement[] stack) {

@@ -12,6 +12,7 @@ import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +48,13 @@ final class Method {
   /** Empty unless its shape is {@link Shape#OTHER}. */
   final List<Site> sites = new ArrayList<>();
 
-  // Empty unless values are recorded.
+  // Empty if its operand stack cannot be followed.
   final List<Expression> expressions = new ArrayList<>();
   final List<Expression> parameters = new ArrayList<>();
   final Map<Integer, Expression> expressionsByInstruction = new HashMap<>();
+
+  /** The instructions that continue an expression, by their indexes. */
+  final BitSet hasOperands = new BitSet();
 
   /** How many of its arguments, including {@code this}, a lambda captures. */
   int capturedCount = NOT_A_LAMBDA;

@@ -1,5 +1,6 @@
 package labkit.explain.code;
 
+import java.lang.constant.ConstantDescs;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
@@ -27,6 +28,9 @@ final class OutgoingCall {
   private @Nullable Value replaced;
   private @Nullable Variable accessedField;
 
+  /** Counts as a change only once it has returned, and only if it has found something. */
+  private @Nullable Runnable removal;
+
   OutgoingCall(ValueStore store, int server, Registers registers) {
     this.store = store;
     this.server = server;
@@ -39,6 +43,7 @@ final class OutgoingCall {
     returned = null;
     replaced = null;
     accessedField = null;
+    removal = null;
     ForeignCall foreign = expression.foreignCall;
     if (expression.isRpc()) {
       registers.passOn(step, expression, RPC_ARGUMENTS);
@@ -52,11 +57,8 @@ final class OutgoingCall {
       if (receiver != null && receiver.variable == null && receiver.step.equals(step)) {
         store.addToHistory(receiver, store.variableOf(registers.object(expression, 0), server));
       }
-      for (int changed : foreign.changed()) {
-        int position = expression.hasReceiver() ? changed : changed - 1;
-        if (position >= 0 && position < expression.operands.size()) {
-          change(step, expression, position, foreign);
-        }
+      if (!foreign.changed().isEmpty()) {
+        expression.changedOperands().forEach(it -> change(step, expression, it, foreign));
       }
     }
   }
@@ -81,6 +83,8 @@ final class OutgoingCall {
       }
       if (i == last) {
         store.change(value, container, keyOf(expression), element);
+        removal =
+            value.isRemoval() ? () -> store.contentsOf(container, server).onChanged(value) : null;
       }
     }
   }
@@ -97,6 +101,18 @@ final class OutgoingCall {
   /** Only a future's first completion counts. */
   static boolean isCompleted(Object container) {
     return container.getClass().equals(CompletableFuture.class) && ((Future<?>) container).isDone();
+  }
+
+  void end(Expression expression, @Nullable Object result) {
+    call = null;
+    boolean hasFoundNothing =
+        expression.hasResult()
+            && (result == null
+                || (expression.type.equals(ConstantDescs.CD_boolean) && result.equals(0)));
+    if (removal != null && !hasFoundNothing) {
+      removal.run();
+    }
+    removal = null;
   }
 
   /** The callee is an accessor, and has read this field. */
@@ -124,6 +140,13 @@ final class OutgoingCall {
       return registers.readPart(value, result, expression.name, null);
     } else if (isCopyOfFirstOperand(expression, result)) {
       return value.copiedFrom(registers.operand(value.step, expression, 0));
+    }
+    if (receiver != null
+        && expression.foreignCall != null
+        && Heap.hasIdentity(receiver)
+        && expression.isJdkCall()) {
+      value.cell = store.cellOf(receiver, keyOf(expression), server);
+      value.seenUpTo = value.step.number;
     }
     Contents container = store.findContents(receiver, server);
     Value lastChange = container == null ? null : container.lastChange;

@@ -21,50 +21,60 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.events.OneLine;
 import labkit.simulator.fields.Shape;
+import labkit.simulator.fields.Shape.Kind;
 import labkit.simulator.fields.SolutionOutline;
 import org.apache.commons.lang3.ClassUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes small, immutable pictures of objects, in constant time and without locking or running the
- * solution's code. A scalar is its own preview. Few previews are ever formatted.
+ * Takes small, immutable pictures of objects, without blocking or running the solution's code. A
+ * scalar is its own preview. Few previews are ever formatted.
  */
 final class Previews {
 
   static final int FULL_DEPTH = 3;
 
   private static final int MAX_FIELDS = 8;
-  private static final int MAX_SCALAR_ELEMENTS = 7;
-  private static final int MAX_OTHER_ELEMENTS = 2;
+
   private static final int MAX_STRING_LENGTH = 60;
+
+  /** A longer byte array is an encoded snapshot or the like, so only its length is shown. */
+  static final int MAX_BYTES = 16;
+
+  // In place of the size of an object whose parts are not pictured.
+  private static final int CLOSED = -1;
+  private static final int UNREADABLE = -2;
 
   /** Enough for a log entry's operation, its request and that one's arguments. */
   private static final int RECORD_DEPTH = 5;
 
-  /** Reading these takes no lock, and calls no comparator or subclass. */
+  /**
+   * Only the solution changes these, unlike an executor's queue or a view of another collection.
+   */
   private static final Pattern PLAIN_COLLECTION =
       Pattern.compile(
-          "java\\.util\\.((Array|Linked)List|ArrayList\\$SubList|Arrays\\$ArrayList|ArrayDeque|(Linked)?Hash(Map|Set)|TreeMap"
-              + "|ImmutableCollections\\$(SubList|(List|Set|Map)[12N]+)|concurrent\\.ConcurrentHashMap)");
+          "java\\.util\\.((Array|Linked)List|Arrays\\$ArrayList|ArrayDeque|(Linked)?Hash(Map|Set)|TreeMap"
+              + "|ImmutableCollections\\$(List|Set|Map)[12N]+|concurrent\\.ConcurrentHashMap)");
 
   /** Their state is hidden, but it matters where they came from and who has changed them. */
   private static final Pattern CONTAINER =
       Pattern.compile(
           ".*(Future|Queue|Deque|List|Map|Set|Condition|Latch|Semaphore|Channel|Persister|Exception)(Object)?");
 
-  private enum Form {
-    OPAQUE,
-    CONTAINER,
-    OBJECT,
-    SEQUENCE,
-    MAP
-  }
+  /**
+   * What is known about a class.
+   *
+   * @param isPlain whether it is an array or a {@link #PLAIN_COLLECTION}
+   * @param hasContract whether it implements one of a lab's interfaces
+   */
+  private record Layout(Shape shape, boolean isContainer, boolean isPlain, boolean hasContract) {
+    boolean hasFields() {
+      return shape.kind == Kind.DATA || shape.kind == Kind.OBJECT;
+    }
 
-  /** {@code hasContract} if it implements one of a lab's interfaces. */
-  private record Layout(String name, Form form, Shape shape, boolean hasContract) {
-
-    Layout as(Form other) {
-      return new Layout(name, other, shape, hasContract);
+    /** False for a lock, a thread and the like. */
+    boolean isTelling() {
+      return shape.kind != Kind.OPAQUE || isContainer;
     }
   }
 
@@ -72,12 +82,19 @@ final class Previews {
   private record Composite(Layout layout, int size, List<@Nullable Object> parts) {}
 
   private final Program program;
+  private final int maxScalars;
+  private final int maxOthers;
 
   /** By name, because all classes have the same hash in this JVM. */
   private final Map<String, Layout> layouts = new HashMap<>();
 
-  Previews(Program program) {
+  /**
+   * A collection shows up to {@code maxScalars} elements, or {@code maxOthers} if any has parts.
+   */
+  Previews(Program program, int maxScalars, int maxOthers) {
     this.program = program;
+    this.maxScalars = maxScalars;
+    this.maxOthers = maxOthers;
   }
 
   static boolean isScalar(@Nullable Object object) {
@@ -103,52 +120,57 @@ final class Previews {
   }
 
   @Nullable Object of(@Nullable Object object, int depth) {
-    if (object instanceof String text) {
-      return OneLine.withoutMiddle(text, MAX_STRING_LENGTH);
-    } else if (object == null || isScalar(object)) {
-      return object;
-    }
-    return switch (object) {
-      case Optional<?> optional -> optional.map(it -> of(it, depth));
-      case AtomicInteger number -> number.get();
-      case AtomicLong number -> number.get();
-      case AtomicBoolean flag -> flag.get();
-      case AtomicReference<?> reference when depth > 0 -> of(reference.get(), depth - 1);
-      default -> composite(object, layoutOf(object), depth);
-    };
+    return of(object, depth, depth);
   }
 
-  private Composite composite(Object object, Layout layout, int depth) {
-    if (layout.form == Form.OPAQUE || layout.form == Form.CONTAINER) {
-      return new Composite(layout, 0, List.of());
+  /** Opens only so many levels of helpers, which are the solution's objects other than its data. */
+  @Nullable Object of(@Nullable Object reference, int depth, int helperLevels) {
+    if (reference == null || isScalar(reference)) {
+      return reference instanceof String text
+          ? OneLine.withoutMiddle(text, MAX_STRING_LENGTH)
+          : reference;
+    } else if (reference instanceof Optional<?> optional) {
+      return optional.map(it -> of(it, depth, helperLevels));
     }
-    Shape.Contents shown = layout.shape.read(object, maxParts(object, layout, depth));
+    Object object = program.shapes.unwrap(reference);
+    Layout layout = layoutOf(object);
+    Shape shape = layout.shape;
+    if (shape.kind == Kind.SCALAR || shape.kind == Kind.OPAQUE) {
+      return shape.kind == Kind.SCALAR ? object : new Composite(layout, CLOSED, List.of());
+    }
+    int innerLevels = helperLevels - (shape.kind == Kind.OBJECT ? 1 : 0);
+    Shape.Contents shown =
+        shape.read(object, innerLevels < 0 ? 0 : maxParts(object, layout, depth));
     if (shown != null
-        && layout.form != Form.OBJECT
+        && shape.isCollection()
         && !Stream.of(shown.values()).allMatch(Previews::isScalar)) {
-      shown = layout.shape.read(object, MAX_OTHER_ELEMENTS);
+      shown = shape.read(object, maxOthers);
     }
-    if (shown == null) { // a stale sublist
-      return new Composite(layout.as(Form.CONTAINER), 0, List.of());
+    if (shown == null) { // such as a stale sublist
+      return new Composite(layout, UNREADABLE, List.of());
     }
     List<@Nullable Object> parts = new ArrayList<>(0);
     for (int i = 0; i < shown.values().length; i++) {
-      if (layout.form == Form.MAP) {
-        parts.add(of(shown.keys()[i], depth - 1));
+      if (shape.kind == Kind.MAP) {
+        parts.add(of(shown.keys()[i], depth - 1, innerLevels));
       }
-      parts.add(of(shown.values()[i], depth - 1));
+      parts.add(of(shown.values()[i], depth - 1, innerLevels));
     }
-    return new Composite(layout, shown.size(), parts);
+    return shape.kind == Kind.BOX && !parts.isEmpty()
+        ? parts.getFirst()
+        : new Composite(layout, shown.size(), parts);
   }
 
-  private static int maxParts(Object object, Layout layout, int depth) {
-    if (depth == 0 || (object instanceof byte[] bytes && bytes.length > MAX_SCALAR_ELEMENTS)) {
-      return 0;
-    } else if (layout.form != Form.OBJECT) {
-      return MAX_SCALAR_ELEMENTS;
+  private int maxParts(Object object, Layout layout, int depth) {
+    if (depth <= 0
+        || (object instanceof byte[] bytes && bytes.length > Math.min(MAX_BYTES, maxScalars))) {
+      return layout.shape.kind == Kind.BOX && depth == 0 ? 1 : 0;
+    } else if (!layout.hasFields()) {
+      return maxScalars;
     }
     // A large object inside another is usually a reference back to the server.
-    return layout.shape.fields.size() <= MAX_FIELDS || depth == FULL_DEPTH ? MAX_FIELDS : 0;
+    int maxFields = Math.max(MAX_FIELDS, maxScalars);
+    return layout.shape.fields.size() <= maxFields || depth == FULL_DEPTH ? maxFields : 0;
   }
 
   // ---- For a server's state
@@ -159,19 +181,16 @@ final class Previews {
 
   /** False if the object never changes, or its parts cannot be followed. */
   boolean canFollow(Object object) {
-    if (object instanceof AtomicInteger
-        || object instanceof AtomicLong
-        || object instanceof AtomicBoolean
-        || object instanceof AtomicReference) {
-      return true;
-    } else if (isImmutable(object)) {
+    if (isImmutable(object)) {
       return false;
     }
     Layout layout = layoutOf(object);
-    // A view's changes count as its list's.
-    return layout.form != Form.OPAQUE
-        && layout.form != Form.CONTAINER
-        && !layout.name.equals("SubList");
+    return layout.isPlain
+        || layout.hasFields()
+        || object instanceof AtomicInteger
+        || object instanceof AtomicLong
+        || object instanceof AtomicBoolean
+        || object instanceof AtomicReference;
   }
 
   /** True for a scalar, an array of bytes, and a record that has nothing else in it. */
@@ -190,32 +209,31 @@ final class Previews {
 
   /** Has only the class's name if the object may change. */
   @Nullable Object ofLastingParts(@Nullable Object object) {
-    if (object == null || isImmutable(unwrap(object)) || Optional.empty().equals(object)) {
-      return of(object, object instanceof byte[] ? 0 : RECORD_DEPTH);
-    }
-    Layout layout = layoutOf(object);
-    boolean holdsData = !layout.name.matches(".*(Condition(Object)?|Channel|Persister)");
-    Form form = holdsData && layout.form != Form.OPAQUE ? Form.CONTAINER : Form.OPAQUE;
-    return new Composite(layout.as(form), 0, List.of());
+    return object == null || isImmutable(unwrap(object)) || Optional.empty().equals(object)
+        ? of(object, object instanceof byte[] ? 0 : RECORD_DEPTH)
+        : new Composite(layoutOf(object), CLOSED, List.of());
   }
 
-  /** False for a lock, a thread and the like. */
+  /** False for a lock, a channel and the like. */
   static boolean isState(@Nullable Object preview) {
-    return !(preview instanceof Composite composite) || composite.layout.form != Form.OPAQUE;
+    return !(preview instanceof Composite(Layout layout, _, _))
+        || (layout.isTelling()
+            && !layout.shape.name.matches(".*(Condition(Object)?|Channel|Persister)"));
   }
 
   /** Whether it is a collection of which something is left out. */
   static boolean isAbridged(@Nullable Object preview) {
     return unwrap(preview) instanceof Composite(Layout layout, int size, var parts)
-        && (layout.form == Form.SEQUENCE || layout.form == Form.MAP)
+        && layout.shape.isCollection()
         && size > 0
-        && (parts.size() < size || !isScalar(parts.getLast()) || size > MAX_SCALAR_ELEMENTS);
+        && (parts.size() < (layout.shape.kind == Kind.MAP ? 2 * size : size)
+            || !isScalar(parts.getLast()));
   }
 
   // ---- Classes
 
   boolean isPlainCollection(@Nullable Object object) {
-    return object instanceof Collection && layoutOf(object).form == Form.SEQUENCE;
+    return object instanceof Collection && layoutOf(object).isPlain;
   }
 
   boolean isComponent(@Nullable Object object, String name) {
@@ -229,25 +247,16 @@ final class Previews {
   }
 
   private Layout newLayout(Class<?> type, Shape shape) {
-    String name = type.isHidden() ? "lambda" : type.getSimpleName();
-    boolean isPlain = type.isArray() || PLAIN_COLLECTION.matcher(type.getName()).matches();
-    boolean isContainer =
-        CONTAINER.matcher(name).matches() || program.contains(SolutionOutline.internalName(type));
-    Form closed = isContainer ? Form.CONTAINER : Form.OPAQUE;
-    Form form =
-        switch (shape.kind) {
-          case DATA, OBJECT -> Form.OBJECT;
-          case SEQUENCE, SET -> isPlain ? Form.SEQUENCE : closed;
-          case MAP -> isPlain ? Form.MAP : closed;
-          case SCALAR, BOX, OPAQUE -> closed;
-        };
-    boolean hasContract =
-        form == Form.OBJECT
+    return new Layout(
+        shape,
+        CONTAINER.matcher(shape.name).matches(),
+        shape.isCollection()
+            && (type.isArray() || PLAIN_COLLECTION.matcher(type.getName()).matches()),
+        !shape.fields.isEmpty()
             && !type.isRecord()
             && ClassUtils.getAllInterfaces(type).stream()
                 .filter(it -> it.getClassLoader() != null)
-                .anyMatch(it -> !program.contains(SolutionOutline.internalName(it)));
-    return new Layout(name, form, shape, hasContract);
+                .anyMatch(it -> !program.contains(SolutionOutline.internalName(it))));
   }
 
   /**
@@ -255,9 +264,13 @@ final class Previews {
    */
   static boolean isInformative(@Nullable Object preview) {
     return !(unwrap(preview) instanceof Composite(Layout layout, int size, var parts))
-        || (layout.form == Form.OBJECT
-            ? size == 0 || !parts.isEmpty()
-            : layout.form != Form.OPAQUE);
+        || (layout.hasFields() ? size <= 0 || !parts.isEmpty() : layout.isTelling());
+  }
+
+  /** False if all that it shows is the name of a class. */
+  static boolean hasContents(@Nullable Object preview) {
+    return !(preview instanceof Composite it)
+        || (it.size >= 0 && (it.layout.shape.isCollection() || !it.parts.isEmpty()));
   }
 
   /** Whether both are the same scalar, or neither is one. In bytecode, a boolean is an int. */
@@ -294,27 +307,23 @@ final class Previews {
   }
 
   private static String formatParts(Composite composite) {
-    Layout layout = composite.layout;
+    Shape shape = composite.layout.shape;
     List<String> texts = new ArrayList<>();
     for (Iterator<@Nullable Object> parts = composite.parts.iterator(); parts.hasNext(); ) {
-      String label =
-          switch (layout.form) {
-            case OBJECT -> layout.shape.fields.get(texts.size()).getName() + "=";
-            case MAP -> format(parts.next()) + "=";
-            case OPAQUE, CONTAINER, SEQUENCE -> "";
-          };
-      texts.add(label + format(parts.next()));
+      String key = shape.kind == Kind.MAP ? format(parts.next()) + "=" : "";
+      String field = shape.fields.isEmpty() ? "" : shape.fields.get(texts.size()).getName() + "=";
+      texts.add(key + field + format(parts.next()));
     }
     int omitted = composite.size - texts.size();
-    if (layout.form != Form.SEQUENCE && layout.form != Form.MAP) {
-      return texts.isEmpty()
-          ? layout.name
-          : layout.name + "[" + String.join(", ", texts) + (omitted > 0 ? ", …]" : "]");
-    } else if (texts.isEmpty() && layout.name.equals("byte[]")) {
+    if (composite.size < 0 || (texts.isEmpty() && !shape.isCollection())) {
+      return shape.name + (composite.size == UNREADABLE ? " (unreadable)" : "");
+    } else if (!shape.isCollection()) {
+      return shape.name + "[" + String.join(", ", texts) + (omitted > 0 ? ", …]" : "]");
+    } else if (texts.isEmpty() && shape.name.equals("byte[]")) {
       return "byte[" + composite.size + "]";
     } else if (omitted > 0) {
       texts.addFirst(texts.isEmpty() ? "size " + omitted : "(" + omitted + " more)");
     }
-    return layout.form == Form.MAP ? "{" + String.join(", ", texts) + "}" : texts.toString();
+    return shape.kind == Kind.SEQUENCE ? texts.toString() : "{" + String.join(", ", texts) + "}";
   }
 }

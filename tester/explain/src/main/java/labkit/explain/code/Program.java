@@ -36,6 +36,15 @@ import labkit.simulator.rewriting.MutatingCalls;
  */
 final class Program {
 
+  /** What the hooks report. */
+  enum Detail {
+    STEPS,
+    STEPS_AND_VALUES,
+    /** Only accesses to fields, even to constants. These hooks can also stop a debugger. */
+    FIELDS
+  }
+
+  final Detail detail;
   final List<Method> methods = new ArrayList<>();
   final List<Site> sites = new ArrayList<>();
   final List<Variable> variables = new ArrayList<>();
@@ -51,9 +60,9 @@ final class Program {
   private final Map<String, List<Method>> methodsBySignature = new HashMap<>();
   private final Map<String, Variable> variablesByName = new HashMap<>();
   private final Map<String, Integer> callNumbers = new HashMap<>();
-  private boolean isForFields;
 
-  Program(SolutionOutline solution) {
+  Program(SolutionOutline solution, Detail detail) {
+    this.detail = detail;
     classes = solution.classes();
     shapes = new Shape.Cache(solution);
     for (ClassModel type : classes.values()) {
@@ -70,26 +79,15 @@ final class Program {
     }
     for (Method method : methods) {
       if (method.shape == Method.Shape.OTHER) {
+        ExpressionReader.read(this, method);
         SiteReader.read(this, method);
         ControlDependence.addGuards(method);
       }
     }
   }
 
-  /** Makes the hooks report values too, which only the Code view needs. */
-  void includeValues() {
-    methods.stream()
-        .filter(it -> it.shape == Method.Shape.OTHER)
-        .forEach(it -> ExpressionReader.read(this, it));
-  }
-
-  /** Makes the hooks report constants instead of steps, and lets them stop a debugger. */
-  void prepareForFields() {
-    isForFields = true;
-  }
-
   boolean isForFields() {
-    return isForFields;
+    return detail == Detail.FIELDS;
   }
 
   boolean contains(String className) {
@@ -219,7 +217,7 @@ final class Program {
         .flatMap(type -> type.fields().stream())
         .filter(field -> field.fieldName().equalsString(name))
         .findFirst()
-        .filter(field -> isForFields || !field.flags().has(AccessFlag.STATIC) || !isFinal(field))
+        .filter(field -> isForFields() || !field.flags().has(AccessFlag.STATIC) || !isFinal(field))
         .map(field ->
             variable(
                 field.parent().orElseThrow().thisClass().asInternalName(),

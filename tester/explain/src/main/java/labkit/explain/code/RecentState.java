@@ -24,7 +24,7 @@ final class RecentState extends StateRecorder {
   private static final int MAX_ELEMENTS = 30;
 
   RecentState(Program program) {
-    super(program);
+    super(program, new Previews(program, /* maxScalars= */ 7, /* maxOthers= */ 2));
   }
 
   /** Null if the object never changes, or the kit cannot look inside it. */
@@ -46,7 +46,9 @@ final class RecentState extends StateRecorder {
 
   /** A library completes its own futures unseen. */
   private boolean isOwnFuture(Object object) {
-    return object.getClass().equals(CompletableFuture.class) && shadowOf(object).creation != null;
+    Contents contents =
+        object.getClass().equals(CompletableFuture.class) ? shadowOf(object).values : null;
+    return contents != null && contents.creation != null;
   }
 
   @Override

@@ -43,7 +43,7 @@ final class Recorder implements StepHooks.Listener {
   final Program program;
   final RecentState state;
   final Heap heap;
-  final Lambdas lambdas = new Lambdas();
+
   final ValueStore values;
 
   /** A ring buffer, once it is full. */
@@ -78,7 +78,9 @@ final class Recorder implements StepHooks.Listener {
       return StepHooks.Frame.UNRECORDED;
     }
     Step creator =
-        method.capturedCount == Method.NOT_A_LAMBDA ? null : lambdas.creatorOf(number, arguments);
+        method.capturedCount == Method.NOT_A_LAMBDA
+            ? null
+            : values.lambdas.creatorOf(number, arguments);
     int server = Inspection.runningThread().server().orElse(Caller.TESTER);
     return new Activation(this, thread, server, method, creator);
   }
@@ -97,7 +99,7 @@ final class Recorder implements StepHooks.Listener {
   Step newStep(Site site, int thread, int server) {
     state.now = stepCount;
     Step step = new Step(stepCount++, site, thread, server, Simulation.nanosSinceStart());
-    step.isAfterRun = state.isOver;
+
     if (steps.size() < MAX_STEPS) {
       steps.add(step);
     } else {
@@ -180,6 +182,9 @@ final class Recorder implements StepHooks.Listener {
     List<Step> kept = new ArrayList<>(steps);
     Collections.rotate(kept, -stepCount);
     return new Recording(
-        program, kept.stream().takeWhile(step -> step.nanos <= endNanos).toList(), endNanos);
+        program,
+        state.previews,
+        kept.stream().takeWhile(step -> step.nanos <= endNanos).toList(),
+        endNanos);
   }
 }

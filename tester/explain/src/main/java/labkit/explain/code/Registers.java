@@ -88,6 +88,13 @@ final class Registers {
                 || key instanceof Integer
                 || Heap.hasIdentity(result));
     store.addToHistory(value, canChange ? variable : null);
+    if (key instanceof Integer || (variable != null && variable.kind() == Variable.Kind.FIELD)) {
+      value.cell =
+          store
+              .contentsOf(expression.hasReceiver() ? object(expression, 0) : null, server)
+              .cell(key);
+      value.seenUpTo = value.from == null ? -1 : value.from.step.number;
+    }
     return value;
   }
 }

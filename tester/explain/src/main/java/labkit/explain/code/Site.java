@@ -31,8 +31,7 @@ final class Site {
   boolean returnsValue;
 
   final List<Instruction> code = new ArrayList<>();
-  final List<Integer> localsRead = new ArrayList<>();
-  final List<Integer> localsWritten = new ArrayList<>();
+  final List<Expression> expressions = new ArrayList<>();
 
   /** The solution's methods that it may call, or hand to other code as a lambda. */
   final List<Method> callees = new ArrayList<>();
@@ -52,19 +51,7 @@ final class Site {
   int count;
 
   /** One way to continue after a site. */
-  static final class Edge {
-
-    final Site from;
-    final Site to;
-
-    /** When the recorded run first took it. */
-    long firstNanos = Long.MAX_VALUE;
-
-    Edge(Site from, Site to) {
-      this.from = from;
-      this.to = to;
-    }
-  }
+  record Edge(Site from, Site to) {}
 
   Site(int number, Method method, int start, int line) {
     this.number = number;
@@ -98,7 +85,7 @@ final class Site {
   int loopEnd() {
     for (Site later : method.sites.subList(index, method.sites.size()).reversed()) {
       for (Edge edge : later.exits) {
-        if (edge.to.equals(this)) {
+        if (edge.to().equals(this)) {
           return later.number;
         }
       }

@@ -1,147 +1,96 @@
 package labkit.explain.code;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Finds the branches that could have changed a variable, had they gone the other way. */
 final class Skips {
+  /** Leaves out a branch that is more calls and conditions than this away from the change. */
+  private static final int MAX_DISTANCE = 3;
 
-  private static final double PER_LEVEL = 0.85;
-  private static final double IF_TAKEN_BEFORE = 0.6;
+  /** One way out of a branch, and the nearest site on that way that changes a variable. */
+  private record Skip(Site.Edge edge, Site effect, int distance) {}
 
-  /** A branch that guards many changes says less about each of them. */
-  private static final double WIDTH_EXPONENT = -0.15;
+  private record SiteOnServer(Site site, int server) {}
 
-  /**
-   * A change that one way out of a branch leads to.
-   *
-   * @param effect the site that makes it
-   * @param weight how strongly to suspect the branch if the change is missing, at most 1
-   */
-  record Skip(Site.Edge edge, Variable variable, Site effect, double weight) {}
-
-  /** The last time that a branch has skipped the change. */
-  record Skipped(Skip skip, Step step) {}
-
-  private final Recording recording;
   private final Map<Variable, List<Skip>> byVariable = new HashMap<>();
 
-  /** The steps that branch or make a change, by site and then by server, oldest first. */
-  private final Map<Site, Map<Integer, List<Step>>> executions = new HashMap<>();
+  /** The steps that branch or make a change, by their numbers. */
+  private final Map<SiteOnServer, NavigableMap<Integer, Step>> executions = new HashMap<>();
 
   Skips(Recording recording) {
-    this.recording = recording;
-    for (Step step : recording.steps) {
+    for (Step step : recording.steps()) {
       if (step.site.isBranch() ? step.exit != null : !step.site.effects.isEmpty()) {
-        executions
-            .computeIfAbsent(step.site, _ -> new HashMap<>())
-            .computeIfAbsent(step.server, _ -> new ArrayList<>())
-            .add(step);
+        executionsOf(step.site, step.server).put(step.number, step);
       }
     }
-    recording.program.sites.stream()
-        .filter(site -> site.isBranch() && executions.containsKey(site))
+    recording.program().sites.stream()
+        .filter(site -> site.isBranch() && site.count > 0)
         .forEach(branch -> branch.exits.forEach(this::addSkips));
   }
 
   private void addSkips(Site.Edge edge) {
-    Map<Site, Integer> depths = guardedBy(edge);
-    Map<Variable, Site> nearest = new LinkedHashMap<>();
-    depths.keySet().forEach(site -> site.effects.forEach(it -> nearest.putIfAbsent(it, site)));
-    boolean isNeverTaken = edge.firstNanos > recording.endNanos;
-    double weight = (isNeverTaken ? 1 : IF_TAKEN_BEFORE) * Math.pow(nearest.size(), WIDTH_EXPONENT);
-    nearest.forEach((variable, site) -> {
-      double discount = Math.pow(PER_LEVEL, depths.getOrDefault(site, 0));
-      byVariable
-          .computeIfAbsent(variable, _ -> new ArrayList<>())
-          .add(new Skip(edge, variable, site, weight * discount));
-    });
+    Set<Site> seen = new HashSet<>(Set.of(edge.from()));
+    Set<Variable> changed = new HashSet<>();
+    List<Site> sites = guardedBy(List.of(edge), edge.from().method).filter(seen::add).toList();
+    for (int distance = 0; distance <= MAX_DISTANCE; distance++) {
+      for (Site site : sites) {
+        Skip skip = new Skip(edge, site, distance);
+        site.effects.stream()
+            .filter(changed::add)
+            .forEach(it -> byVariable.computeIfAbsent(it, _ -> new ArrayList<>()).add(skip));
+      }
+      sites = sites.stream().flatMap(Skips::sitesBehind).filter(seen::add).toList();
+    }
   }
 
-  /** Nearest first, each with the number of further branches and calls on the way to it. */
-  private static Map<Site, Integer> guardedBy(Site.Edge edge) {
-    Map<Site, Integer> depths = new LinkedHashMap<>(Map.of(edge.from, 0));
-    Deque<Site> queue = new ArrayDeque<>();
-    edge.from.method.sites.stream()
-        .filter(site -> site.guards.contains(edge) && depths.putIfAbsent(site, 0) == null)
-        .forEach(queue::add);
-    while (!queue.isEmpty()) {
-      Site site = queue.remove();
-      int depth = depths.getOrDefault(site, 0) + 1;
-      List<Site> next = new ArrayList<>();
-      if (site.isBranch()) {
-        site.method.sites.stream()
-            .filter(it -> !Collections.disjoint(it.guards, site.exits))
-            .forEach(next::add);
-      }
-      site.reached.stream()
-          .flatMap(callee -> callee.sites.stream())
-          .filter(it -> it.guards.stream().allMatch(guard -> guard.from.index >= it.index))
-          .forEach(next::add);
-      next.stream().filter(it -> depths.putIfAbsent(it, depth) == null).forEach(queue::add);
-    }
-    depths.remove(edge.from);
-    return depths;
+  /** Those that a site guards, and those that its callees run unconditionally. */
+  private static Stream<Site> sitesBehind(Site site) {
+    return Stream.concat(
+        guardedBy(site.exits, site.method),
+        site.reached.stream()
+            .flatMap(callee -> callee.sites.stream())
+            .filter(it -> it.guards.stream().allMatch(guard -> guard.from().index >= it.index)));
   }
 
-  /** On one server, strictly between two steps' numbers. */
-  List<Skipped> between(Variable variable, int server, int after, int before) {
-    List<Skipped> found = new ArrayList<>();
-    for (Skip skip : byVariable.getOrDefault(variable, List.of())) {
-      Step step = lastExecution(skip.edge.from, server, before).orElse(null);
-      if (step != null
-          && step.number > after
-          && !skip.edge.equals(step.exit)
-          && !hasRunAnyway(skip.effect, step)) {
-        found.add(new Skipped(skip, step));
-      }
-    }
-    return found;
+  private static Stream<Site> guardedBy(List<Site.Edge> edges, Method method) {
+    return method.sites.stream().filter(it -> !Collections.disjoint(it.guards, edges));
+  }
+
+  /**
+   * The last time that each branch has skipped a change on one server, strictly between two steps'
+   * numbers. Those that are nearest to the change come first.
+   */
+  Stream<Step> between(Variable variable, int server, int after, int before) {
+    return byVariable.getOrDefault(variable, List.of()).stream()
+        .sorted(Comparator.comparingInt(Skip::distance))
+        .flatMap(skip ->
+            Stream.ofNullable(executionsOf(skip.edge.from(), server).lowerEntry(before))
+                .map(Map.Entry::getValue)
+                .filter(it -> it.number > after && !skip.edge.equals(it.exit))
+                .filter(it -> !hasRunAnyway(skip.effect, it)))
+        .distinct();
   }
 
   /** Both ways out of a branch can lead to a change, as in {@code if (a && b) return;}. */
   private boolean hasRunAnyway(Site effect, Step branch) {
-    int repeated =
-        nextExecution(branch.site, branch).map(it -> it.number).orElse(Integer.MAX_VALUE);
-    return nextExecution(effect, branch)
-        .filter(it -> it.thread == branch.thread && it.number < repeated)
-        .isPresent();
+    Integer repeated = executionsOf(branch.site, branch.server).higherKey(branch.number);
+    var next = executionsOf(effect, branch.server).higherEntry(branch.number);
+    return next != null
+        && next.getValue().thread == branch.thread
+        && (repeated == null || next.getKey() < repeated);
   }
 
-  private Optional<Step> nextExecution(Site site, Step after) {
-    List<Step> steps = executionsOf(site, after.server);
-    int next = countBefore(steps, after.number + 1);
-    return next == steps.size() ? Optional.empty() : Optional.of(steps.get(next));
-  }
-
-  private Optional<Step> lastExecution(Site branch, int server, int before) {
-    List<Step> steps = executionsOf(branch, server);
-    int earlier = countBefore(steps, before);
-    return earlier == 0 ? Optional.empty() : Optional.of(steps.get(earlier - 1));
-  }
-
-  private List<Step> executionsOf(Site site, int server) {
-    return executions.getOrDefault(site, Map.of()).getOrDefault(server, List.of());
-  }
-
-  private static int countBefore(List<Step> steps, int number) {
-    int low = 0;
-    int high = steps.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (steps.get(middle).number < number) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+  private NavigableMap<Integer, Step> executionsOf(Site site, int server) {
+    return executions.computeIfAbsent(new SiteOnServer(site, server), _ -> new TreeMap<>());
   }
 }

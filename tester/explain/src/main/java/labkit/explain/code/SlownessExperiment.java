@@ -51,7 +51,7 @@ final class SlownessExperiment {
           continue;
         }
         Tally tally =
-            talliesByWriter.computeIfAbsent(change.get().write().step().site, _ -> new Tally());
+            talliesByWriter.computeIfAbsent(change.get().change().step.site, _ -> new Tally());
         Optional<Step> wait = ThreadSteps.of(thread).position();
         ThreadSteps.of(thread).watch(change.get());
         thread.wake();

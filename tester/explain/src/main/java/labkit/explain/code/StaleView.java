@@ -1,8 +1,8 @@
 package labkit.explain.code;
 
-import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param method how it did, such as {@code subList}
  * @param change a later change to the collection
  */
-record StaleView(Step taken, String method, Cell.Write change) {
+record StaleView(Step taken, String method, Value change) {
 
   private static final int MAX_STEPS_SEARCHED = 200;
 
@@ -29,8 +29,9 @@ record StaleView(Step taken, String method, Cell.Write change) {
       if (found.isPresent()) {
         return found;
       }
-      step.allInputs().stream()
-          .flatMap(it -> Stream.ofNullable(it.source()))
+      Stream.concat(
+              step.inputs.stream(),
+              step.values().stream().flatMap(it -> Stream.ofNullable(it.from)).map(it -> it.step))
           .filter(it -> !reached.contains(it))
           .forEach(reached::add);
     }
@@ -38,18 +39,14 @@ record StaleView(Step taken, String method, Cell.Write change) {
   }
 
   private static Optional<StaleView> takenBy(Step step) {
-    return step.site.code.stream()
-        .flatMap(it ->
-            it instanceof InvokeInstruction call
-                ? Stream.of(call.name().stringValue())
-                : Stream.empty())
-        .filter(ForeignCall::isView)
-        .findFirst()
-        .flatMap(method ->
-            step.cellsRead()
-                .flatMap(cell -> cell.firstChangeAfter(step).stream())
-                .filter(it -> !it.method().isEmpty() && !it.isSignal())
-                .findFirst()
-                .map(change -> new StaleView(step, method, change)));
+    return step.reads()
+        .filter(it ->
+            it.expression.kind == Expression.Kind.CALL && ForeignCall.isView(it.expression.name))
+        .flatMap(view ->
+            Objects.requireNonNull(view.cell)
+                .firstChangeAfter(step)
+                .map(it -> new StaleView(step, view.expression.name, it))
+                .stream())
+        .findFirst();
   }
 }

@@ -42,7 +42,10 @@ final class StartingPlaces {
         .ifPresent(it -> places.addCulprit(Reason.FAILED_CALL, it, isHang));
     blamed.filter(_ -> isWrong).ifPresent(it -> places.addCulprit(Reason.WRONG_EVENT, it, isHang));
     origins.waitOfFailedCall().ifPresent(it -> places.addPendingCall(it, origins));
-    Optional.ofNullable(symptom.unwoken).ifPresent(it -> places.add(Reason.UNWOKEN, it));
+    symptom
+        .lostWakeup
+        .flatMap(LostWakeup::position)
+        .ifPresent(it -> places.add(Reason.UNWOKEN, it));
     blamed.ifPresent(it ->
         places.add(question.blamed().isPresent() ? Reason.NAMED_EVENT : Reason.LAST_CALL, it));
     suspects.forEach(places::addSuspect);
@@ -50,7 +53,7 @@ final class StartingPlaces {
       places.addLongWaits(symptom);
     }
     if (places.starts.isEmpty()) {
-      places.add(Reason.LAST_STEP, recording.steps.getLast());
+      places.add(Reason.LAST_STEP, recording.steps().getLast());
     }
     return places.starts;
   }
@@ -122,7 +125,7 @@ final class StartingPlaces {
 
   /** Each line is listed once. */
   private void add(Start start) {
-    if (start.step.number <= recording.steps.getLast().number
+    if (start.step.number <= recording.steps().getLast().number
         && starts.stream().noneMatch(it -> it.step.site.isOnLineOf(start.step.site))) {
       starts.add(start);
     }

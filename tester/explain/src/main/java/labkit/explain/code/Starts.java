@@ -11,7 +11,7 @@ record Starts(Recording recording, Symptom symptom) {
   Optional<StackTraceElement> throwingFrame() {
     return Optional.ofNullable(symptom.thrown).stream()
         .flatMap(it -> UserCode.solutionFrames(it.getStackTrace()).stream())
-        .filter(frame -> recording.program.sites.stream().anyMatch(it -> isAt(it, frame)))
+        .filter(frame -> recording.program().sites.stream().anyMatch(it -> isAt(it, frame)))
         .findFirst();
   }
 
@@ -23,7 +23,7 @@ record Starts(Recording recording, Symptom symptom) {
     }
     // A future may have passed the exception to the thread that failed.
     List<Step> unfinished =
-        recording.steps.stream().filter(it -> it.isUnfinished() && isAt(it.site, frame)).toList();
+        recording.steps().stream().filter(it -> it.isUnfinished() && isAt(it.site, frame)).toList();
     return symptom.failedSteps.stream()
         .filter(it -> isAt(it.site, frame))
         .findFirst()
@@ -84,7 +84,7 @@ record Starts(Recording recording, Symptom symptom) {
                 it.thread == end.thread
                     && it.number >= end.outermostCall().first.number
                     && it.site.isBranch()
-                    && it.sources().anyMatch(from -> isReplyTo(it, from))));
+                    && it.withSources().anyMatch(from -> isReplyTo(it, from))));
   }
 
   private boolean isReplyTo(Step reader, Step source) {

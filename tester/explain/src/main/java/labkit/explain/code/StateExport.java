@@ -24,9 +24,10 @@ final class StateExport {
   private final List<ObjectHistory> objects = new ArrayList<>();
 
   StateExport(Recording recording, List<Step> kept) {
-    previews = new Previews(recording.program);
+
+    previews = recording.previews();
     stepNumbers = kept.stream().mapToInt(it -> it.number).toArray();
-    lastNumber = recording.steps.getLast().number;
+    lastNumber = recording.steps().getLast().number;
   }
 
   /** Returns its index. */

@@ -40,9 +40,9 @@ abstract class StateRecorder {
   /** An entry does not say whose it is, so its {@code setValue} may change any of these. */
   private final Deque<Shadow> iteratedMaps = new ArrayDeque<>();
 
-  StateRecorder(Program program) {
+  StateRecorder(Program program, Previews previews) {
     this.program = program;
-    previews = new Previews(program);
+    this.previews = previews;
   }
 
   /** The parts of the object that its history should have; null if it cannot be read now. */

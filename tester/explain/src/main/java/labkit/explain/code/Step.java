@@ -15,33 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Step {
 
-  /** How a step depends on an earlier one. */
-  enum Link {
-    /** Through a local variable, or an earlier part of the same expression. */
-    LOCAL,
-    /** Through an argument, a captured value or a request. */
-    ARGUMENT,
-    /** Through a method's result or a reply. */
-    RESULT,
-    /** The earlier one wrote a field, an element or a collection that this one reads. */
-    STATE,
-    /** The earlier one created an object that this one reads. */
-    CREATION
+  /** A call on a monitor, or on another object through which threads communicate. */
+  record ChannelCall(Heap.Shadow channel, String method) {
+    boolean isSignal() {
+      return method.startsWith("notify") || method.startsWith("signal");
+    }
   }
-
-  /**
-   * One of a step's inputs. They form a list.
-   *
-   * @param source null for a cell that nothing has written
-   * @param cell what was read, if the link is {@link Link#STATE}
-   * @param write the cell's latest write at that time
-   */
-  record Input(
-      Link link,
-      @Nullable Step source,
-      @Nullable Cell cell,
-      Cell.@Nullable Write write,
-      @Nullable Input next) {}
 
   /** What the steps of one call of a method share. */
   static final class Call {
@@ -54,6 +33,9 @@ final class Step {
 
     /** The ID of the request, if the method is its handler. */
     long handledRpc = NO_RPC;
+
+    /** For a lambda, the step that has captured its values. */
+    @Nullable Step creator;
 
     /** The server or clerk that it, or its nearest caller, is a method of. */
     @Nullable ObjectHistory self;
@@ -91,15 +73,15 @@ final class Step {
   /** The call that it is part of, or what sent the request or created the lambda. */
   @Nullable Step caller;
 
-  @Nullable Input inputs;
+  /** Those that it depends on through a local variable, a result or its expression's first part. */
+  List<Step> inputs = List.of();
+
+  @Nullable ChannelCall lastCall;
 
   /** How it continued, if it is the last step of its site. */
   Site.@Nullable Edge exit;
 
-  /** The last change that it made. */
-  Cell.@Nullable Write write;
-
-  // Its place in its call, and its values. Only the Code view needs these.
+  // Its place in its call, and its values.
   Call call;
   int position;
   @Nullable Step previous;
@@ -107,9 +89,6 @@ final class Step {
   @Nullable Value lastValue;
   long sentRpc = NO_RPC;
   boolean isForgotten;
-
-  /** Whether it belongs to an experiment, rather than to the run. */
-  boolean isAfterRun;
 
   /** Whether it records only its writes, because it will probably be forgotten. */
   boolean isSkimmed;
@@ -139,6 +118,13 @@ final class Step {
         : this;
   }
 
+  /** The step that it continues, if other steps have interrupted its site; else itself. */
+  Step firstPart() {
+    return previous != null && previous.exit == null && previous.site.equals(site)
+        ? previous
+        : this;
+  }
+
   /** Whether its call has just jumped backward. */
   boolean startsIteration() {
     return previous != null && previous.exit != null && site.index <= previous.site.index;
@@ -164,21 +150,32 @@ final class Step {
     return all.reversed();
   }
 
-  List<Input> allInputs() {
-    List<Input> all = new ArrayList<>();
-    for (Input input = inputs; input != null; input = input.next) {
-      all.add(input);
+  void addInput(Step source) {
+    if (source.number < number) {
+      inputs = inputs.isEmpty() ? new ArrayList<>(2) : inputs;
+      inputs.add(source);
     }
-    return all.reversed();
   }
 
   /** Whether it throws, or returns something that depends on no variable. */
   boolean isConstantOutcome() {
-    return site.code.getLast().opcode() == Opcode.ATHROW || (site.returnsValue && inputs == null);
+    return site.code.getLast().opcode() == Opcode.ATHROW
+        || (site.returnsValue
+            && inputs.isEmpty()
+            && values().stream().noneMatch(it -> it.expression.isVariable()));
+  }
+
+  /** Its values that it has read from a {@link Cell}. */
+  Stream<Value> reads() {
+    return values().stream().filter(it -> it.cell != null && !it.isChange);
   }
 
   Stream<Cell> cellsRead() {
-    return allInputs().stream().flatMap(it -> Stream.ofNullable(it.cell));
+    return reads().flatMap(it -> Stream.ofNullable(it.cell));
+  }
+
+  Stream<Value> changes() {
+    return values().stream().filter(it -> it.isChange);
   }
 
   /** This step, and then each that the link leads to from the one before. */
@@ -187,17 +184,18 @@ final class Step {
         .flatMap(Optional::stream);
   }
 
-  /** The steps whose values have reached it through a few locals and results. */
-  Stream<Step> sources() {
-    return sources(MAX_SOURCE_DISTANCE);
+  /** This step, and those whose values have reached it through a few locals and results. */
+  Stream<Step> withSources() {
+    return withSources(MAX_SOURCE_DISTANCE);
   }
 
-  private Stream<Step> sources(int distance) {
-    return allInputs().stream()
-        .filter(it -> distance > 0 && (it.link == Link.LOCAL || it.link == Link.RESULT))
-        .flatMap(it -> Stream.ofNullable(it.source))
-        .flatMap(
-            it -> Stream.concat(Stream.of(it), it.sources(it.thread == thread ? distance - 1 : 0)));
+  private Stream<Step> withSources(int distance) {
+    return Stream.concat(
+        Stream.of(this),
+        inputs.reversed().stream()
+            .distinct()
+            .filter(_ -> distance > 0)
+            .flatMap(it -> it.withSources(it.thread == thread ? distance - 1 : 0)));
   }
 
   /** The call with which its thread entered the solution. */
@@ -212,12 +210,9 @@ final class Step {
   /** Whether it does the work of such a call, which may have handed it to another thread. */
   boolean worksFor(Predicate<Call> isWanted) {
     return chain(it -> it.caller)
-        .anyMatch(step ->
-            isWanted.test(step.call)
-                || step.allInputs().stream()
-                    .filter(it -> it.link == Link.ARGUMENT)
-                    .flatMap(it -> Stream.ofNullable(it.source))
-                    .anyMatch(it -> it.thread != step.thread && isWanted.test(it.outermostCall())));
+        .anyMatch(it ->
+            isWanted.test(it.call)
+                || (it.call.creator != null && isWanted.test(it.call.creator.outermostCall())));
   }
 
   /** The call in the solution that this step's method is running for, on the same thread. */
@@ -235,7 +230,8 @@ final class Step {
   void forgetPast() {
     guard = null;
     caller = null;
-    inputs = null;
+    inputs = List.of();
+    call.creator = null;
     previous = null;
     next = null;
     isForgotten = true;

@@ -16,7 +16,6 @@ import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.attribute.CodeAttribute;
-import java.lang.classfile.instruction.ArrayLoadInstruction;
 import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -48,6 +47,7 @@ final class StepInstrumenter implements CodeTransform {
 
   private final Program program;
   private final Method method;
+  private final boolean reportsValues;
   private final int frameSlot;
   private final int freeSlot;
 
@@ -68,6 +68,7 @@ final class StepInstrumenter implements CodeTransform {
     this.method = method;
     frameSlot = ((CodeAttribute) method.model.code().orElseThrow()).maxLocals();
     freeSlot = frameSlot + 1;
+    reportsValues = program.detail == Program.Detail.STEPS_AND_VALUES;
     isBeforeSuperCall = method.isConstructor();
   }
 
@@ -105,7 +106,9 @@ final class StepInstrumenter implements CodeTransform {
       code.invokestatic(HOOKS, "enter", MethodTypeDesc.of(FRAME, OBJECTS, CD_int));
     }
     code.astore(frameSlot);
-    method.parameters.forEach(parameter -> reportValue(code, parameter));
+    if (reportsValues) {
+      method.parameters.forEach(parameter -> reportValue(code, parameter));
+    }
   }
 
   private void loadArguments(CodeBuilder code) {
@@ -135,7 +138,9 @@ final class StepInstrumenter implements CodeTransform {
       code.aload(frameSlot).loadConstant(method.sites.get(nextSite++).number);
       callHook(code, "step", CD_int);
     }
-    Expression expression = method.expressionsByInstruction.get(instructionCount++);
+    Expression expression =
+        reportsValues ? method.expressionsByInstruction.get(instructionCount) : null;
+    instructionCount++;
     boolean returns = instruction instanceof ReturnInstruction;
     if (expression != null && returns) {
       reportValue(code, expression);
@@ -169,14 +174,16 @@ final class StepInstrumenter implements CodeTransform {
             .ifPresentOrElse(variable -> emitAccess(code, field, variable), () -> code.with(field));
         return;
       }
-      case ArrayLoadInstruction _ ->
-          callHook(code.dup2().aload(frameSlot).dup_x2().pop(), "readElement", CD_Object, CD_int);
+
       case ArrayStoreInstruction store -> {
         emitArrayStore(code, store);
         return;
       }
       case NewObjectInstruction _ -> unconstructed++;
-      case InvokeDynamicInstruction lambda -> beforeLambda(code, lambda);
+      case InvokeDynamicInstruction reference when program.mutatorOf(reference).isPresent() -> {
+        callHook(code.dup().aload(frameSlot).swap(), "mayChange", CD_Object);
+        hasBoundMutator = true;
+      }
       case ReturnInstruction _ when method.shape == Method.Shape.OTHER ->
           callHook(code.aload(frameSlot), "exit");
       case InvokeInstruction call -> {
@@ -227,22 +234,6 @@ final class StepInstrumenter implements CodeTransform {
       // The nop keeps a debugger on this line when it steps out.
       code.ifThen(then -> then.invokestatic(DEBUGGER, "stop", ConstantDescs.MTD_void).nop());
     }
-  }
-
-  private void beforeLambda(CodeBuilder code, InvokeDynamicInstruction lambda) {
-    if (program.mutatorOf(lambda).isPresent()) {
-      callHook(code.dup().aload(frameSlot).swap(), "mayChange", CD_Object);
-      hasBoundMutator = true;
-    }
-    program
-        .bodyOf(lambda)
-        .filter(body -> body.capturedCount != Method.NOT_A_LAMBDA)
-        .ifPresent(body -> {
-          var arguments = new HookEmitter.Arguments(code, lambda.typeSymbol(), freeSlot);
-          loadArray(code.aload(frameSlot), lambda.typeSymbol().parameterList(), arguments::load);
-          callHook(code.loadConstant(body.number), "captured", OBJECTS, CD_int);
-          arguments.loadAll();
-        });
   }
 
   private void emitCall(CodeBuilder code, InvokeInstruction call, @Nullable Expression expression) {

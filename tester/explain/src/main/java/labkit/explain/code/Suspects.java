@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.ConcurrentModificationException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.Event;
@@ -110,7 +111,7 @@ final class Suspects {
     List<Lead> leads = new ArrayList<>(List.of(thrower));
     staleView.ifPresent(view -> {
       boolean isLoop = view.taken().site.line == thrower.place().getLineNumber();
-      String name = view.change().cell().name();
+      String name = view.change().target();
       if (!isLoop) {
         String role =
             "took %s() of %s, a view that was still in use when %2$s changed"
@@ -219,30 +220,28 @@ final class Suspects {
     if (end == null || server.isEmpty()) {
       return List.of();
     }
-    List<Cell.Write> changes =
+    List<Value> changes =
         recording.between(0, end.outermostCall().first.number).stream()
             .filter(it -> it.server == server.get())
             .filter(it -> it.call.incarnation == question.subject().incarnation())
-            .flatMap(it -> Stream.ofNullable(it.write))
-            .filter(it -> it.isChange() && it.method().isEmpty())
-            .filter(it -> it.step().outermostCall().first.site.method.name.equals("kill"))
+            .filter(it -> it.outermostCall().first.site.method.name.equals("kill"))
+            .flatMap(Step::changes)
+            .filter(it -> it.expression.isAssignment())
             .toList();
     List<Step> tests =
-        Stream.concat(Stream.of(end), end.sources())
-            .flatMap(it -> it.chain(test -> test.guard).skip(1))
-            .toList();
+        end.withSources().flatMap(it -> it.chain(test -> test.guard).skip(1)).toList();
     boolean isRead =
         tests.stream()
-            .flatMap(it -> Stream.concat(Stream.of(it), it.sources()))
+            .flatMap(Step::withSources)
             .flatMap(Step::cellsRead)
-            .anyMatch(cell -> changes.stream().anyMatch(it -> it.cell().equals(cell)));
+            .anyMatch(cell -> changes.stream().anyMatch(it -> cell.equals(it.cell)));
     if (changes.isEmpty() || isRead || tests.isEmpty()) {
       return List.of();
     }
-    Cell.Write change = changes.getFirst();
+    Value change = changes.getFirst();
     String role =
         "let the failing call through without reading %s, which %s had set"
-            .formatted(change.cell().name(), change.step().site.describeFrom(end.site));
+            .formatted(change.target(), change.step.site.describeFrom(end.site));
     return List.of(facts.withValues(tests.getFirst(), Role.DECIDED, role));
   }
 
@@ -262,7 +261,7 @@ final class Suspects {
 
   /** In the order in which they ran. */
   private List<Lead> lostWakeup() {
-    Step wait = symptom.unwoken;
+    Step wait = symptom.lostWakeup.flatMap(LostWakeup::position).orElse(null);
     if (wait == null) {
       return List.of();
     }
@@ -271,26 +270,38 @@ final class Suspects {
             ? waitOfCall(wait)
             : facts.of(
                 wait, Role.UNWOKEN, "the thread that was not woken waits here" + callerOf(wait));
-    ThreadSteps.MissedChange missed = symptom.missedChange;
+    ThreadSteps.MissedChange missed = symptom.lostWakeup.flatMap(LostWakeup::change).orElse(null);
     if (missed == null) {
       return List.of(waits);
     }
-    Cell.Write change = missed.write();
-    if (change.step().number > wait.number) {
+    Value change = missed.change();
+    if (change.step.number > wait.number) {
       return List.of(
           waits, facts.ofChange(change, Role.CHANGED, ", but the waiting thread was not woken"));
     }
     List<Lead> leads = new ArrayList<>();
     leads.add(facts.withValues(missed.test(), Role.TESTED, "the condition was last tested here"));
     leads.add(facts.ofChange(change, Role.CHANGED, " after that test"));
-    wait.allInputs().stream()
-        .flatMap(it -> Stream.ofNullable(it.write()))
-        .filter(it -> it.isSignal() && it.step().number > missed.test().number)
-        .findFirst()
-        .map(it -> facts.ofChange(it, Role.SIGNALED, " between that test and the wait"))
-        .ifPresent(leads::add);
+    signalBefore(wait, missed.test()).ifPresent(leads::add);
     leads.add(waits);
     return leads;
+  }
+
+  private Optional<Lead> signalBefore(Step wait, Step test) {
+    for (Step step : recording.between(test.number, wait.number).reversed()) {
+      Step.ChannelCall call = step.lastCall;
+      if (call != null
+          && call.isSignal()
+          && wait.lastCall != null
+          && call.channel().equals(wait.lastCall.channel())) {
+        return Optional.of(
+            facts.of(
+                step,
+                Role.SIGNALED,
+                "called %s() between that test and the wait".formatted(call.method())));
+      }
+    }
+    return Optional.empty();
   }
 
   private Lead waitOfCall(Step wait) {
@@ -334,18 +345,21 @@ final class Suspects {
   private List<Lead> takenRegistration(Step wait) {
     Step.Call call = wait.outermostCall();
     for (Step own : recording.between(call.first.number, Integer.MAX_VALUE).reversed()) {
-      Cell.Write stored = own.write;
+      Value stored =
+          own.changes()
+              .filter(it -> it.key != null && !it.expression.isAssignment() && !it.isRemoval())
+              .findFirst()
+              .orElse(null);
       if (stored != null
-          && stored.cell().isEntry
-          && !stored.method().startsWith("remove")
           && own.site.method.packageName().equals(wait.site.method.packageName())
           && own.worksFor(call::equals)) {
-        Optional<Cell.Write> taken =
-            stored.cell().firstChangeAfter(own).filter(it -> !it.step().worksFor(call::equals));
+        Optional<Value> taken =
+            Objects.requireNonNull(stored.cell)
+                .firstChangeAfter(own)
+                .filter(it -> !it.step.worksFor(call::equals));
         if (taken.isPresent()) {
           return List.of(
-              facts.of(
-                  own, Role.REGISTERED, "that call stored its entry in " + stored.cell().name()),
+              facts.of(own, Role.REGISTERED, "that call stored its entry in " + stored.target()),
               facts.ofChange(taken.get(), Role.CHANGED, ", which took that entry away"));
         }
       }
@@ -354,17 +368,18 @@ final class Suspects {
   }
 
   /** What something else has changed during the call, of the cells that keep the wait going. */
-  private static Optional<Cell.Write> lastChangeToCondition(Step wait) {
+  private static Optional<Value> lastChangeToCondition(Step wait) {
     Step.Call call = wait.outermostCall();
     Stream<Step> tests =
         wait.chain(it -> it.guard)
             .limit(MAX_TESTS_OF_WAIT + 1)
             .filter(it -> it.equals(wait) || it.site.isInLoopWith(wait.site));
-    return tests
-        .flatMap(Step::cellsRead)
-        .flatMap(cell -> Stream.ofNullable(cell.latestChange))
-        .filter(it -> !it.isSignal() && it.step().number > call.first.number)
-        .max(Comparator.comparingInt(it -> it.step().number))
-        .filter(it -> !it.step().isAfterRun && !it.step().worksFor(call::equals));
+    Contents awaited = wait.lastCall == null ? null : wait.lastCall.channel().values;
+    return Stream.concat(
+            tests.flatMap(Step::cellsRead), Stream.ofNullable(awaited).map(it -> it.whole))
+        .flatMap(cell -> cell.lastChange().stream())
+        .filter(it -> !it.isSignal() && it.step.number > call.first.number)
+        .max(Comparator.comparingInt(it -> it.step.number))
+        .filter(it -> !it.step.worksFor(call::equals));
   }
 }

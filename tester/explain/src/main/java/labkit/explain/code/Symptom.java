@@ -44,9 +44,7 @@ final class Symptom {
   final List<Step> stuckThreads = new ArrayList<>();
   final List<Step> otherThreads = new ArrayList<>();
 
-  // The two ends of a lost wakeup.
-  @Nullable Step unwoken;
-  ThreadSteps.@Nullable MissedChange missedChange;
+  Optional<LostWakeup> lostWakeup = Optional.empty();
 
   Symptom(Investigation.Question question) {
     this.question = question;

@@ -1,12 +1,9 @@
 package labkit.explain.code;
 
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import labkit.explain.code.Step.Input;
-import labkit.explain.code.Step.Link;
 import labkit.simulator.InspectedThread;
 import labkit.simulator.Inspection;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +16,10 @@ final class ThreadSteps {
   /** Enough for the condition of a wait, even if helper methods evaluate it. */
   private static final int MAX_BRANCHES = 8;
 
-  /** How many steps a value may take from a field to the condition that tests it. */
-  private static final int MAX_DISTANCE = 4;
-
   /** A change to a cell that the thread has tested, but has not read again since. */
-  record MissedChange(Step test, Cell.Write write) {
+  record MissedChange(Step test, Value change) {
     long nanos() {
-      return write.step().nanos;
+      return change.step.nanos;
     }
   }
 
@@ -68,11 +62,10 @@ final class ThreadSteps {
     return thread.attachment(ThreadSteps.class, ThreadSteps::new);
   }
 
-  @SuppressWarnings("ReferenceEquality") // each edge exists once
   void onBranch(Step step) {
     branches[branchCount++ % MAX_BRANCHES] = step;
     if (watched != null && watched.site.equals(step.site)) {
-      hasWatchedTestFlipped = watched.exit != step.exit;
+      hasWatchedTestFlipped = !Objects.equals(watched.exit, step.exit);
       watched = null;
     }
   }
@@ -102,44 +95,24 @@ final class ThreadSteps {
 
   /** What another thread has changed, of the cells that this one has tested last. */
   Optional<MissedChange> missedChange() {
-    List<Cell> seen = new ArrayList<>();
+    Set<@Nullable Cell> seen = new HashSet<>();
     for (int i = branchCount - 1; i >= Math.max(0, branchCount - MAX_BRANCHES); i--) {
       Step test = branches[i % MAX_BRANCHES];
       if (test == null) {
         continue;
       }
-      List<Input> reads = new ArrayList<>();
-      collectReads(test, MAX_DISTANCE, new HashSet<>(), reads);
-      for (Input read : reads) {
-        Cell cell = read.cell();
-        Cell.Write change = cell == null || seen.contains(cell) ? null : cell.latestChange;
-        if (change != null && change.step().thread != number && isNewer(change, read.write())) {
-          return Optional.of(new MissedChange(test, change));
-        }
-        if (cell != null) {
-          seen.add(cell);
+      for (Step source : test.withSources().toList()) {
+        for (Value read : source.reads().filter(it -> seen.add(it.cell)).toList()) {
+          Value change = Objects.requireNonNull(read.cell).lastChange().orElse(null);
+          if (change != null
+              && change.step.thread != number
+              && change.step.number > read.seenUpTo) {
+            return Optional.of(new MissedChange(test, change));
+          }
         }
       }
     }
     return Optional.empty();
-  }
-
-  private static boolean isNewer(Cell.Write write, Cell.@Nullable Write other) {
-    return other == null || write.step().number > other.step().number;
-  }
-
-  private static void collectReads(Step step, int distance, Set<Step> visited, List<Input> reads) {
-    if (distance < 0 || !visited.add(step)) {
-      return;
-    }
-    for (Input input : step.allInputs().reversed()) {
-      Step source = input.source();
-      if (input.link() == Link.STATE) {
-        reads.add(input);
-      } else if (source != null && (input.link() == Link.LOCAL || input.link() == Link.RESULT)) {
-        collectReads(source, distance - 1, visited, reads);
-      }
-    }
   }
 
   /** Notes how the test that has missed this change goes when the thread repeats it. */

@@ -46,6 +46,12 @@ final class Value {
   /** The key or index at which it was stored. */
   @Nullable Object key;
 
+  /** What it was read from or stored in, if that can change. */
+  @Nullable Cell cell;
+
+  /** For a read, the number of the last step whose changes to the cell it reflects. */
+  int seenUpTo;
+
   // Its place in a field's history; see CodeTrace.Access.
   @Nullable Variable variable;
   @Nullable Value previousChange;
@@ -98,6 +104,23 @@ final class Value {
       }
     }
     return chain;
+  }
+
+  boolean isRemoval() {
+    return expression.kind == Expression.Kind.CALL && expression.name.startsWith("remove");
+  }
+
+  boolean isSignal() {
+    return !expression.isAssignment() && expression.name.startsWith("signal");
+  }
+
+  /** For a change, the name of what it changed, such as {@code nextIndex[2]}. */
+  String target() {
+    String name =
+        variable == null
+            ? "an object"
+            : variable.isField() ? variable.name() : "the " + variable.name().replace('$', '.');
+    return expression.kind == Expression.Kind.SET_ELEMENT ? name + "[" + key + "]" : name;
   }
 
   boolean isShown() {

@@ -1,6 +1,7 @@
 package labkit.explain.code;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import labkit.timeline.CodeTrace.Origin;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,7 @@ final class ValueFrame {
         return evaluate(step, expression, result);
       }
       case SET_LOCAL -> locals[expression.slot] = unknown;
-      case CALL -> outgoing.call = null;
+      case CALL -> outgoing.end(expression, result);
       case RETURN -> {
         if (parent != null) {
           parent.outgoing.returned = unknown;
@@ -109,10 +110,7 @@ final class ValueFrame {
     return switch (expression.kind) {
       case PARAMETER, COMPUTED, UNINITIALIZED -> null;
       case CONVERSION -> registers.values[expression.operands.getFirst().register()];
-      case LOCAL ->
-          expression.isShown
-              ? registers.newValue(step, expression, result).copiedFrom(locals[expression.slot])
-              : locals[expression.slot];
+      case LOCAL -> readLocal(step, expression, result);
       case FIELD ->
           registers.readPart(
               registers.newValue(step, expression, result),
@@ -130,13 +128,16 @@ final class ValueFrame {
       case RETURN -> returnResult(step, expression);
       case NEW -> create(step, expression, result);
       case LAMBDA -> {
-        for (int i = 0; i < expression.operands.size(); i++) {
+        @Nullable Object[] captured = new Object[expression.operands.size()];
+        for (int i = 0; i < captured.length; i++) {
+          captured[i] = registers.object(expression, i);
           registers.passOn(step, expression, i);
         }
+        store.lambdas.add(Objects.requireNonNull(expression.body).number, captured, step);
         yield null;
       }
       case CALL -> {
-        outgoing.call = null;
+        outgoing.end(expression, result);
         yield expression.hasResult()
             ? outgoing.linkResult(registers.newValue(step, expression, result), result)
             : null;
@@ -145,6 +146,16 @@ final class ValueFrame {
   }
 
   // ---- Variables
+
+  private @Nullable Value readLocal(Step step, Expression expression, @Nullable Object result) {
+    Value stored = locals[expression.slot];
+    if (stored != null && stored.expression.kind != Expression.Kind.PARAMETER) {
+      step.addInput(stored.step);
+    }
+    return expression.isShown
+        ? registers.newValue(step, expression, result).copiedFrom(stored)
+        : stored;
+  }
 
   private Value setLocal(Step step, Expression expression, @Nullable Object result) {
     Value source =
@@ -219,9 +230,7 @@ final class ValueFrame {
   private @Nullable Value argument(Step step, int position) {
     int fromEnd = method.parameters.size() - position;
     if (position < method.capturedCount) {
-      List<Value> captured =
-          operandsIn(
-              creator, it -> it.kind == Expression.Kind.LAMBDA && it.name.equals(method.name));
+      List<Value> captured = operandsIn(creator, it -> method.equals(it.body));
       return position < captured.size() ? captured.get(position) : null;
     } else if (parent != null
         && parent.outgoing.call != null

@@ -25,6 +25,7 @@ final class ValueStore {
 
   final Previews previews;
   final RecentState state;
+  final Lambdas lambdas = new Lambdas();
 
   private final Heap heap;
 
@@ -69,7 +70,7 @@ final class ValueStore {
   /** The field in which a container was last stored, or else its type if it is a synchronizer. */
   @Nullable Variable variableOf(@Nullable Object container, int server) {
     Heap.Shadow shadow = Heap.hasIdentity(container) ? heap.find(container, server) : null;
-    return shadow == null ? null : shadow.contents.variable;
+    return shadow == null ? null : shadow.variable;
   }
 
   /** Gives a read or a write its place among the variable's changes on its server. */
@@ -90,6 +91,10 @@ final class ValueStore {
     Value old = contents.parts.put(key, value);
     value.isChange = old == null || !isSame(old, value);
     value.owner = contents.id;
+    if (value.isChange) {
+      value.cell = contents.cell(key);
+      value.cell.add(value);
+    }
     Method method = value.step.site.method;
     if (value.isChange && !(method.isConstructor() && key instanceof String)) {
       contents.lastWrite = value;
@@ -147,7 +152,7 @@ final class ValueStore {
           return part;
         }
         // Another thread can write a volatile field between a read and the recording of that read.
-        if (!(key instanceof String) || part.step.number <= value.step.number) {
+        if (!(key instanceof String) || part.step.number <= value.step.firstPart().number) {
           break;
         }
       }
@@ -176,6 +181,16 @@ final class ValueStore {
     return holdsOneValue ? ONLY_PART : null;
   }
 
+  /** The cell that a call with this {@link #keyOf key} is about. */
+  Cell cellOf(Object container, @Nullable Object key, int server) {
+    Contents contents = contentsOf(container, server);
+    if (key != null && container instanceof Map<?, ?> map) {
+      contents.map = map;
+      return contents.cell(key);
+    }
+    return contents.whole;
+  }
+
   /** Records a call that may change the container, and that passes it this element. */
   void change(Value value, Object container, @Nullable Object key, @Nullable Object element) {
     int server = value.step.server;
@@ -190,6 +205,10 @@ final class ValueStore {
       value.key = container instanceof Map ? key : null;
     }
     value.isChange = true;
+    value.cell = cellOf(container, key, server);
+    if (!value.isRemoval()) {
+      contents.onChanged(value);
+    } // a removal may find nothing
     addToHistory(value, variableOf(container, server));
     if (element instanceof Collection<?> all
         && value.expression.name.equals("addAll")

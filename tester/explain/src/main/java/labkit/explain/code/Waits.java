@@ -45,18 +45,13 @@ final class Waits {
   Waits(Program program) {
     this.program = program;
     for (Site site : program.sites) {
-      expressionsOf(site)
+      site.expressions.stream()
           .filter(it -> it.kind == Expression.Kind.CALL)
           .filter(it ->
               it.owner.matches(
                   "java/(lang/(Object|Thread)|util/(conc|Queue|Deque)).*|raft/ApplyChannel"))
           .forEach(it -> calls.add(new Call(site, it, it.owner + "." + it.name)));
     }
-  }
-
-  private static Stream<Expression> expressionsOf(Site site) {
-    return Stream.iterate(site.start, i -> i < site.start + site.code.size(), i -> i + 1)
-        .flatMap(i -> Stream.ofNullable(site.method.expressionsByInstruction.get(i)));
   }
 
   /** The sites that wake it, and then those that change its condition; empty if it never waits. */
@@ -99,7 +94,7 @@ final class Waits {
     List<Site> tests = new ArrayList<>(List.of(wait));
     for (int i = 0; i < tests.size(); i++) {
       tests.get(i).guards.stream()
-          .map(it -> it.from)
+          .map(Site.Edge::from)
           .filter(it -> it.index >= start && it.number <= wait.method.sites.get(start).loopEnd())
           .filter(it -> !tests.contains(it))
           .forEach(tests::add);
@@ -109,7 +104,7 @@ final class Waits {
             .filter(Site::isBranch)
             .flatMap(it ->
                 Stream.concat(Stream.of(it), it.callees.stream().flatMap(m -> m.sites.stream())))
-            .flatMap(Waits::expressionsOf)
+            .flatMap(it -> it.expressions.stream())
             .filter(it -> !it.isAssignment())
             .flatMap(it -> Stream.ofNullable(it.variable))
             .toList();

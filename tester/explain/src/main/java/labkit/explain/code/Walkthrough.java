@@ -54,8 +54,7 @@ public final class Walkthrough {
    */
   public static Supplier<Optional<CodeTrace>> record(
       List<String> classes, long endNanos, Duration cpuLimit, Runnable replay) {
-    Program program = new Program(new SolutionOutline(classes));
-    program.includeValues();
+    Program program = new Program(new SolutionOutline(classes), Program.Detail.STEPS_AND_VALUES);
     Walkthrough tour = new Walkthrough(new Recorder(program, endNanos));
     Inspection.setCpuLimit(cpuLimit);
     try {
@@ -125,12 +124,14 @@ public final class Walkthrough {
   /** The rarest first. A line that changes something says more than one that only looks. */
   private static List<Step> rarestOfEachMethod(List<Step> steps) {
     Comparator<Step> byInterest =
-        Comparator.comparingInt((Step it) -> it.site.count * (it.write == null ? 2 : 1))
+        Comparator.comparingInt(
+                (Step it) -> it.site.count * (it.changes().findAny().isEmpty() ? 2 : 1))
             .thenComparingInt(it -> it.number);
     Map<String, Step> rarest = new HashMap<>();
     for (Step step : steps) {
       Site site = step.site;
-      boolean isDecision = step.write != null || site.isBranch() || step.position > 0;
+      boolean isDecision =
+          site.isBranch() || step.position > 0 || step.changes().findAny().isPresent();
       boolean isSetup = site.method.isConstructor() && (step.server < 0 || step.call.self == null);
       if (isDecision && !isSetup && !site.isEmpty() && !site.method.isGenerated()) {
         rarest.merge(site.method.sourceName, step, (a, b) -> byInterest.compare(a, b) <= 0 ? a : b);

@@ -6,10 +6,10 @@
  * <p>Read first: {@link labkit.explain.code.Program} (the solution's code), {@link
  * labkit.explain.code.Step} (one execution of a line, and what it depends on), {@link
  * labkit.explain.code.Recorder} (follows one run), {@link labkit.explain.code.Starts} (where the
- * subject is) and {@link labkit.explain.code.Suspects} (the lines and their roles). For the Code
- * view, {@link labkit.explain.code.ValueFrame} adds values to the steps, and {@link
- * labkit.explain.code.CodeTraces} exports them. {@link labkit.explain.code.Investigation} repeats
- * the run.
+ * subject is) and {@link labkit.explain.code.Suspects} (the lines and their roles). {@link
+ * labkit.explain.code.ValueFrame} adds values to the steps, and {@link
+ * labkit.explain.code.CodeTraces} exports them for the Code view. {@link
+ * labkit.explain.code.Investigation} repeats the run.
  *
  * <p>{@link labkit.explain.code.StateRecorder} follows what objects hold, through the same hooks.
  * {@link labkit.explain.code.RecentState} keeps what the Code view shows of that, and {@link

@@ -2,12 +2,10 @@ package labkit.explain.fields;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.FieldChange;
 import labkit.events.RecordedEvent;
-import labkit.events.Violation;
 import labkit.execution.RunEvidence;
 import labkit.report.Cause;
 import labkit.timeline.RunSummary;
@@ -30,31 +28,18 @@ record FieldFocus(long nanos, long event, List<Integer> servers) {
   static final FieldFocus NONE = new FieldFocus(END, END, List.of());
 
   static FieldFocus of(RunEvidence run, RunSummary summary) {
-    return run.recording()
-        .filter(_ -> summary.result() == RunSummary.Result.FAILED)
-        .map(recording -> of(Timeline.of(recording)))
-        .orElse(NONE);
-  }
-
-  static FieldFocus of(Timeline timeline) {
-    return switch (Cause.of(timeline)) {
-      case Cause.Violated it -> of(it.violation(), timeline);
-      case Cause.NotLinearizable it when it.wrongReply().isPresent() ->
-          of(it.wrongReply().get(), timeline);
-      case Cause.NotLinearizable _ when !timeline.nonLinearizableCalls().isEmpty() ->
-          new FieldFocus(timeline.nonLinearizableCalls().getLast().endNanos(), END, List.of());
-      case Cause.Deadlock it -> new FieldFocus(END, END, it.warning().servers());
-      default -> new FieldFocus(END, END, timeline.diagnosis().subjects().subject().servers());
-    };
-  }
-
-  private static FieldFocus of(Violation violation, Timeline timeline) {
-    Optional<RecordedEvent> blamed = timeline.entry(violation.eventNumber());
-    Stream<Integer> culprit = blamed.flatMap(it -> it.event().laneServer()).stream();
-    return new FieldFocus(
-        violation.sinceNanos(),
-        blamed.map(RecordedEvent::number).orElse(END),
-        Stream.concat(culprit, violation.servers().stream()).toList());
+    if (summary.result() != RunSummary.Result.FAILED) {
+      return NONE;
+    }
+    Timeline timeline = Timeline.of(run.recording().orElseThrow());
+    return Cause.of(timeline)
+        .map(it -> it.violation().map(violation -> Cause.of(timeline, violation)).orElse(it))
+        .map(it ->
+            new FieldFocus(
+                it.nanos(),
+                it.event().map(RecordedEvent::number).orElse(END),
+                Stream.concat(it.culprits().stream(), it.servers().stream()).toList()))
+        .orElse(new FieldFocus(END, END, timeline.diagnosis().subjects().subject().servers()));
   }
 
   boolean hasMoment() {

@@ -12,12 +12,12 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.FieldChange;
-import labkit.events.FieldHistory;
 import labkit.events.LogLine;
 import labkit.events.RecordedEvent;
 import labkit.execution.RunEvidence;
 import labkit.simulator.fields.FieldQuery;
 import labkit.simulator.fields.FieldQuery.Selector;
+import labkit.timeline.FieldHistory;
 import labkit.timeline.RunSummary;
 import labkit.verdict.WorkerSetup;
 import org.apache.commons.lang3.StringUtils;
@@ -44,8 +44,7 @@ public record FieldReport(FieldQuery query, FieldHistory history, FieldFocus foc
     }
     return setup
         .fields()
-        .map(query ->
-            new FieldReport(query, log.details().fieldHistory(), FieldFocus.of(run, summary)))
+        .map(query -> new FieldReport(query, FieldHistory.of(log), FieldFocus.of(run, summary)))
         .map(report -> report.lines(summary.replayCommand()))
         .orElse(List.of());
   }

@@ -12,13 +12,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.KvOperation;
 import labkit.events.RecordValue;
@@ -34,24 +32,18 @@ import labkit.timeline.Timeline;
  * value and the version of a Put that some client called.
  */
 public final class RequestReader {
-
-  private static final Pattern WORD_BOUNDARY = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
-  private static final Pattern VERSION = Pattern.compile("-?\\d{1,18}");
-  private static final Set<String> READS = Set.of("get", "read", "lookup", "query", "fetch");
-  private static final Set<String> WRITES = Set.of("put", "write", "set", "update");
-
-  /** What the names in and around an object say that it does. */
-  private enum Verb {
-    READ,
-    WRITE,
-    NONE
-  }
+  /** A class, method or constant with such a name stands for a Get. */
+  private static final Pattern READ =
+      Pattern.compile("(?<![a-z])(get|read)(?![a-z])|(Get|Read)(?![a-z])|GET|READ");
 
   /** The calls that made each request. */
   private final Map<Request, List<Call>> callsByRequest = new HashMap<>();
 
   private final Set<String> keys = new HashSet<>();
-  private final Map<String, Verb> verbsByName = new HashMap<>();
+
+  /** The Puts by their values, which seldom repeat. */
+  private final Map<String, Set<KvOperation>> putsByValue = new HashMap<>();
+
   private boolean hasSubmits;
 
   /** A clerk's retries have the same method and JSON, so each is parsed once. */
@@ -61,8 +53,11 @@ public final class RequestReader {
     for (Call call : calls) {
       Request request = call.called.request();
       hasSubmits |= request instanceof RecordValue;
-      if (request instanceof KvOperation) {
-        keys.add(request.key());
+      if (request instanceof KvOperation it) {
+        keys.add(it.key());
+        if (it.isPut()) {
+          putsByValue.computeIfAbsent(it.value(), _ -> new HashSet<>()).add(it);
+        }
       }
       callsByRequest.computeIfAbsent(request, _ -> new ArrayList<>(1)).add(call);
     }
@@ -96,7 +91,7 @@ public final class RequestReader {
   }
 
   boolean hasPuts() {
-    return callsByRequest.keySet().stream().anyMatch(Request::isPut);
+    return !putsByValue.isEmpty();
   }
 
   /** The only call that made this request; empty if there are several. */
@@ -145,49 +140,39 @@ public final class RequestReader {
     return Optional.of(request).filter(callsByRequest::containsKey);
   }
 
+  /** Empty unless the object's values fit exactly one request. */
   private Optional<Request> asKv(JsonObject object, String name) {
     Map<String, String> strings = primitives(object, JsonPrimitive::isString);
-    Set<Request> matches = new HashSet<>();
-    for (String keyField : candidates(strings, "key")) {
-      String key = object.get(keyField).getAsString();
-      if (keys.contains(key)) {
-        List<Request> puts = putsIn(object, name, keyField);
-        matches.addAll(puts);
-        Verb verb = verbOf(object, name, List.of(keyField));
-        // A Put has a second string, its value, unless that is nested.
-        boolean isBareKey = verb == Verb.NONE && strings.size() == 1 && hasOnlyPrimitives(object);
-        if (puts.isEmpty() && (verb == Verb.READ || isBareKey)) {
-          matches.add(KvOperation.get(key));
-        }
-      }
+    Map<String, String> numbers = primitives(object, JsonPrimitive::isNumber);
+    Collection<String> named = candidates(strings, "key").stream().filter(keys::contains).toList();
+    boolean isRead =
+        READ.matcher(name).find()
+            || strings.entrySet().stream()
+                .filter(it -> !Set.of("key", "value").contains(it.getKey()))
+                .anyMatch(it -> it.getValue().matches("(?i)get|read"));
+    // A Get may have a Put's fields too, with an empty value.
+    boolean isBareKey =
+        hasOnlyPrimitives(object)
+            && strings.values().stream().filter(it -> !it.isEmpty()).count() == 1;
+    List<Request> matches = new ArrayList<>(1);
+    candidates(strings, "value").stream()
+        .flatMap(it -> putsByValue.getOrDefault(it, Set.of()).stream())
+        .filter(it ->
+            !isRead
+                && named.contains(it.key())
+                && candidates(numbers, "version").contains(String.valueOf(it.version())))
+        .forEach(matches::add);
+    if (matches.isEmpty() && (isRead || isBareKey)) {
+      named.forEach(key -> matches.add(KvOperation.get(key)));
     }
-    return matches.size() == 1 ? matches.stream().findFirst() : Optional.empty();
+    return matches.size() == 1 ? Optional.of(matches.getFirst()) : Optional.empty();
   }
 
-  private List<Request> putsIn(JsonObject object, String name, String keyField) {
-    Map<String, String> numbers =
-        primitives(object, it -> it.isNumber() && VERSION.matcher(it.getAsString()).matches());
-    List<Request> puts = new ArrayList<>(1);
-    for (String valueField : candidates(primitives(object, JsonPrimitive::isString), "value")) {
-      for (String versionField : candidates(numbers, "version")) {
-        Request put =
-            KvOperation.put(
-                object.get(keyField).getAsString(),
-                object.get(valueField).getAsString(),
-                object.get(versionField).getAsLong());
-        if (!valueField.equals(keyField)
-            && callsByRequest.containsKey(put)
-            && verbOf(object, name, List.of(keyField, valueField)) != Verb.READ) {
-          puts.add(put);
-        }
-      }
-    }
-    return puts;
-  }
-
-  /** The field with the usual name if there is one, and otherwise all of them. */
-  private static Collection<String> candidates(Map<String, String> fields, String usualName) {
-    return fields.containsKey(usualName) ? List.of(usualName) : fields.keySet();
+  /** The value of the field with the usual name if there is one, and otherwise all the values. */
+  private static Set<String> candidates(Map<String, String> fields, String usualName) {
+    return fields.containsKey(usualName)
+        ? Set.of(fields.get(usualName))
+        : Set.copyOf(fields.values());
   }
 
   private static Map<String, String> primitives(JsonObject object, Predicate<JsonPrimitive> test) {
@@ -202,38 +187,5 @@ public final class RequestReader {
 
   private static boolean hasOnlyPrimitives(JsonObject object) {
     return object.asMap().values().stream().allMatch(JsonElement::isJsonPrimitive);
-  }
-
-  /** Looks at a flag such as isPut or an enum constant such as GET, and then at the class name. */
-  private Verb verbOf(JsonObject object, String name, List<String> dataFields) {
-    for (Map.Entry<String, JsonElement> field : object.entrySet()) {
-      if (field.getValue() instanceof JsonPrimitive value && !dataFields.contains(field.getKey())) {
-        Verb verb = Verb.NONE;
-        if (value.isBoolean()) {
-          verb = verbIn(field.getKey());
-          if (verb != Verb.NONE && !value.getAsBoolean()) {
-            verb = verb == Verb.READ ? Verb.WRITE : Verb.READ;
-          }
-        } else if (value.isString() && !field.getKey().equals("value")) {
-          verb = verbIn(value.getAsString());
-        }
-        if (verb != Verb.NONE) {
-          return verb;
-        }
-      }
-    }
-    return verbIn(name);
-  }
-
-  private Verb verbIn(String name) {
-    return verbsByName.computeIfAbsent(
-        name,
-        _ -> {
-          List<String> words =
-              Stream.of(WORD_BOUNDARY.split(name)).map(it -> it.toLowerCase(Locale.ROOT)).toList();
-          boolean reads = words.stream().anyMatch(READS::contains);
-          boolean writes = words.stream().anyMatch(WRITES::contains);
-          return reads == writes ? Verb.NONE : reads ? Verb.READ : Verb.WRITE;
-        });
   }
 }

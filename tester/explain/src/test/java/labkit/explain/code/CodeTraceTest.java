@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.Subject;
 import labkit.events.TraceLevel;
-import labkit.explain.code.Investigation.Product;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 import labkit.timeline.CodeTrace;
@@ -46,20 +44,19 @@ class CodeTraceTest {
         });
   }
 
-  private static CodeTrace record(String route, Set<Product> wanted) {
+  private static CodeTrace record(String route) {
     Simulation.Outcome original = simulate(route);
     assertThat(original.failure()).isNull();
     return Investigation.answer(
             QUESTION,
             InvestigationTest.classesIn(Journeys.class),
-            wanted,
             Duration.ofMinutes(1),
             () -> {
               assertThat(simulate(route).hash()).as("the recorded run").isEqualTo(original.hash());
               return Optional.empty();
             })
         .trace()
-        .get()
+        .apply(List.of())
         .orElseThrow();
   }
 
@@ -84,7 +81,7 @@ class CodeTraceTest {
   @ParameterizedTest
   @ValueSource(strings = {"record", "conditional", "thread", "codec", "list", "queue"})
   void skipsPlainCopies(String route) {
-    CodeTrace trace = record(route, Set.of(Product.CODE_TRACE));
+    CodeTrace trace = record(route);
     assertThat(methodOf(trace, producerOfArrival(trace))).isEqualTo("Journeys.produce");
   }
 
@@ -92,7 +89,7 @@ class CodeTraceTest {
   @ValueSource(
       strings = {"field", "notify", "volatile", "increment", "map", "array", "future", "long run"})
   void stopsWhereAValueWasStored(String route) {
-    CodeTrace trace = record(route, Set.of(Product.CODE_TRACE));
+    CodeTrace trace = record(route);
     CodeTrace.Value stored = producerOfArrival(trace);
     assertThat(methodOf(trace, stored)).isEqualTo("Journeys.store");
     assertThat(methodOf(trace, trace.values().get(stored.producer())))
@@ -101,7 +98,7 @@ class CodeTraceTest {
 
   @Test
   void keepsAnExcerptOfALongRunAndSaysWhereTheRecordEnds() {
-    CodeTrace trace = record("long run after many stores", Set.of(Product.CODE_TRACE));
+    CodeTrace trace = record("long run after many stores");
     assertThat(trace.steps()).hasSizeLessThan(20_000);
     assertThat(methodOf(trace, producerOfArrival(trace))).isEqualTo("Journeys.store");
     assertThat(producerOfArrival(trace).origin()).isEqualTo(CodeTrace.Origin.FORGOTTEN);
@@ -109,14 +106,14 @@ class CodeTraceTest {
 
   @Test
   void givesTheStatementAfterAConstructorsCallItsOwnLine() {
-    CodeTrace trace = record("field", Set.of(Product.CODE_TRACE));
+    CodeTrace trace = record("field");
 
     assertThat(lineOf(trace, "arrived")).isEqualTo(trace.sites().getFirst().line() + 1);
   }
 
   @Test
   void storesASwitchExpressionsValueAfterItsLastCaseRatherThanInIt() {
-    CodeTrace trace = record("switch", Set.of(Product.CODE_TRACE));
+    CodeTrace trace = record("switch");
     assertThat(lineOf(trace, "chosen")).isEqualTo(lineOf(trace, "selector") + 4);
   }
 
@@ -156,11 +153,10 @@ class CodeTraceTest {
         Investigation.answer(
             QUESTION,
             InvestigationTest.classesIn(Journeys.class),
-            Set.of(Product.CODE_TRACE),
             Duration.ofMinutes(1),
             Optional::empty);
 
-    assertThat(answer.trace().get()).isEmpty();
+    assertThat(answer.trace().apply(List.of())).isEmpty();
     assertThat(answer.problem().orElseThrow()).startsWith("there is no Code view");
   }
 }

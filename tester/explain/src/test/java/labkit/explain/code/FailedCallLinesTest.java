@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import labkit.events.Caller;
@@ -60,7 +59,6 @@ class FailedCallLinesTest {
         Investigation.answer(
             question,
             InvestigationTest.classesIn(FailedCalls.class),
-            Set.of(Investigation.Product.SUSPECT_LINES),
             Duration.ofMinutes(1),
             () -> {
               Simulation.run(
@@ -167,7 +165,7 @@ class FailedCallLinesTest {
                 try {
                   rsm.watch();
                 } catch (ConcurrentModificationException e) {
-                  log.add(new Event.PeriodicTaskFailed(0, e.getClass().getSimpleName()));
+                  log.add(new Event.PeriodicTaskFailed(0, e.getClass(), "it threw"));
                   deathNanos = log.entries().getLast().nanos();
                 }
               });

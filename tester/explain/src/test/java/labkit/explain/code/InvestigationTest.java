@@ -3,7 +3,6 @@ package labkit.explain.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -110,7 +109,6 @@ class InvestigationTest {
                   /* hasThrown= */ false,
                   failureNanos),
               classesIn(HangSamples.class),
-              EnumSet.allOf(Investigation.Product.class),
               cpuLimit,
               () -> {
                 simulate();

@@ -3,10 +3,8 @@ package labkit.explain.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import labkit.events.Event;
 import labkit.events.EventLog;
@@ -54,11 +52,10 @@ class SuspectLinesTest {
   }
 
   private static List<String> leads(Supplier<WrongResults.Server> server) {
-    return InvestigationTest.describe(answer(server, EnumSet.allOf(Investigation.Product.class)));
+    return InvestigationTest.describe(answer(server));
   }
 
-  private static Investigation.Answer answer(
-      Supplier<WrongResults.Server> server, Set<Investigation.Product> wanted) {
+  private static Investigation.Answer answer(Supplier<WrongResults.Server> server) {
     Run run = new Run(server);
     Simulation.Outcome original = run.simulate();
     Investigation.Question question =
@@ -73,7 +70,6 @@ class SuspectLinesTest {
         Investigation.answer(
             question,
             InvestigationTest.classesIn(WrongResults.class),
-            wanted,
             Duration.ofMinutes(1),
             () -> Optional.ofNullable(run.simulate().failure()));
     assertThat(run.simulate().hash()).as("the same run afterward").isEqualTo(original.hash());
@@ -82,15 +78,14 @@ class SuspectLinesTest {
 
   @Test
   void theCodeViewMarksTheLinesOnlyIfTheyAreWanted() {
-    Investigation.Answer all =
-        answer(WrongResults.StaleView::new, EnumSet.allOf(Investigation.Product.class));
-    assertThat(all.trace().get().orElseThrow().starts())
+    Investigation.Answer all = answer(WrongResults.StaleView::new);
+    assertThat(all.trace().apply(all.leads()).orElseThrow().starts())
         .map(CodeTrace.Start::remark)
         .containsAll(all.leads().stream().map(Lead::fact).toList());
 
-    Investigation.Answer bare =
-        answer(WrongResults.StaleView::new, Set.of(Investigation.Product.CODE_TRACE));
-    assertThat(bare.trace().get().orElseThrow().starts()).allMatch(it -> it.remark().isEmpty());
+    Investigation.Answer bare = answer(WrongResults.StaleView::new);
+    assertThat(bare.trace().apply(List.of()).orElseThrow().starts())
+        .allMatch(it -> it.remark().isEmpty());
   }
 
   @Test

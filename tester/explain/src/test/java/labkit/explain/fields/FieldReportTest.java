@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import labkit.events.Caller;
 import labkit.events.FieldChange;
-import labkit.events.FieldHistory;
 import labkit.simulator.fields.FieldQuery;
+import labkit.timeline.FieldHistory;
 import org.junit.jupiter.api.Test;
 
 /** Change N happens after event N, at 10 N ms, on S0 if N is even and otherwise on S1. */

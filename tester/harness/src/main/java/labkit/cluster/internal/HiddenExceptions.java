@@ -79,7 +79,10 @@ public final class HiddenExceptions {
       add(new GroupingKey(cause.getClass(), location), text);
       if (task == Task.REPEATED && owner instanceof ServerInstance instance) {
         String exception = cause.getClass().getSimpleName() + " in " + location;
-        instance.testRun().events().add(new Event.PeriodicTaskFailed(instance.server(), exception));
+        instance
+            .testRun()
+            .events()
+            .add(new Event.PeriodicTaskFailed(instance.server(), cause.getClass(), exception));
       }
     }
   }

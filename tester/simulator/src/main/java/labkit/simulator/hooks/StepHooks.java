@@ -22,8 +22,6 @@ public final class StepHooks {
 
     default void write(@Nullable Object owner, @Nullable Object value, int field) {}
 
-    default void readElement(@Nullable Object array, int index) {}
-
     default void writeElement(@Nullable Object array, int index, @Nullable Object value) {}
 
     /** Is about to call code outside the solution. The receiver, or null, is the first operand. */
@@ -49,9 +47,6 @@ public final class StepHooks {
     default boolean shouldStop() {
       return false;
     }
-
-    /** Creates a lambda with this body. */
-    default void captured(@Nullable Object[] values, int method) {}
 
     /** Has evaluated one of its method's expressions. */
     default void evaluated(@Nullable Object result, int expression) {}

@@ -29,47 +29,8 @@ function indexBy(items, keyOf) {
   return (key) => groups.get(key) ?? [];
 }
 
-// The rows that PageCode.java writes.
-const readStep = ([site, call, position, micros, exit]) => ({ site, call, position, micros, exit });
-
-function readAccess([field, owner, changes, isChange, ...guards]) {
-  return { field, owner, changes, isChange, guards };
-}
-
-function readValue([step, role, name, text, origin, from, producer, route, change, state, access]) {
-  return {
-    step,
-    role,
-    name,
-    text,
-    origin,
-    from,
-    producer,
-    route,
-    change,
-    state,
-    access: access && readAccess(access),
-  };
-}
-
-const readPart = ([key, text, state, writer, from, until]) => ({
-  key,
-  text,
-  state,
-  writer,
-  from,
-  until,
-});
-const readState = ({ type, shape, parts }) => ({ type, shape, parts: parts.map(readPart) });
-
 export function indexCode() {
-  const { code } = mainRun;
-  trace = code && {
-    ...code,
-    steps: code.steps.map(readStep),
-    values: code.values.map(readValue),
-    states: code.states.map(readState),
-  };
+  trace = mainRun.code;
   if (!trace) return;
   for (const site of trace.sites) {
     const file = trace.files[trace.methods[site.method].file];

@@ -1,8 +1,12 @@
-package labkit.events;
+package labkit.timeline;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import labkit.events.EventLog;
+import labkit.events.FieldChange;
+import labkit.events.RecordedEvent;
 
 /**
  * How the fields that {@code FIELD=} selects changed during a run.
@@ -20,13 +24,20 @@ public record FieldHistory(
     OptionalLong stoppedAtNanos,
     List<String> notes) {
 
-  public static final FieldHistory NONE = empty(List.of());
-
   public FieldHistory {
     changes = List.copyOf(changes);
     lifecycle = List.copyOf(lifecycle);
     numberedTypes = Set.copyOf(numberedTypes);
     notes = List.copyOf(notes);
+  }
+
+  /** Empty unless the user asked for it with {@code FIELD=}. */
+  public static FieldHistory of(EventLog log) {
+    return log.details().attachment(FieldHistory.class).orElse(empty(List.of()));
+  }
+
+  public void attachTo(EventLog log) {
+    log.details().attach(FieldHistory.class, () -> Optional.of(this));
   }
 
   public static FieldHistory empty(List<String> notes) {
