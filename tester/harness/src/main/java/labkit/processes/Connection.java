@@ -118,9 +118,9 @@ public abstract class Connection {
 
   // ---- Outgoing calls
 
-  /** Whether this is a server's kill() method, which shuts the server down. */
+  /** Whether this is a server's kill(), which each lab's interface declares for itself. */
   protected static boolean isKill(Method method) {
-    return Signature.of(method).isKill();
+    return method.getName().equals("kill") && method.getParameterCount() == 0;
   }
 
   /** Receives each call to a proxy. Subclasses intercept some calls, and forward the rest. */

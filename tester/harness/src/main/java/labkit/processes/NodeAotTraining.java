@@ -105,7 +105,6 @@ public final class NodeAotTraining {
     TestEnd test = new TestEnd(toNode);
     startReading(test, toTest);
     NodeSideConnection node = new NodeSideConnection(Channels.newOutputStream(toTest.sink()));
-    ClassPreloader.run();
     startReading(node, toNode);
     test.train();
     System.exit(0);

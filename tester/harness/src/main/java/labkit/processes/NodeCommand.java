@@ -82,11 +82,9 @@ public final class NodeCommand {
         flags, orderForStartup(System.getProperty("java.class.path")), NodeMain.class);
   }
 
-  /** A node's command for the grader. It preloads no classes, since grading leaves no core idle. */
+  /** A node's command for the grader. */
   public static List<String> withClassPath(String classPath) {
-    List<String> flags = new ArrayList<>(cacheFlags());
-    flags.add("-D" + ClassPreloader.OFF_PROPERTY + "=true");
-    return javaCommand(flags, orderForStartup(classPath), NodeMain.class);
+    return javaCommand(cacheFlags(), orderForStartup(classPath), NodeMain.class);
   }
 
   private static List<String> cacheFlags() {

@@ -25,7 +25,6 @@ public final class NodeMain {
     System.setOut(System.err);
     Locale.setDefault(Locale.US); // as in the test's process
     System.setIn(InputStream.nullInputStream());
-    ClassPreloader.run();
     try {
       connection.reports.ready();
       connection.readAll(in);

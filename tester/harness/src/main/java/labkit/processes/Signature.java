@@ -22,7 +22,6 @@ import raft.Persister;
  * @param bytes {@code text} in UTF-8
  * @param isOneWay whether the caller continues without waiting for a reply
  * @param isInterruptible whether an interrupt ends the wait for the reply
- * @param isKill whether this is the kill() of a server's interface
  */
 record Signature(
     Method method,
@@ -30,8 +29,7 @@ record Signature(
     byte[] bytes,
     List<Type> parameters,
     boolean isOneWay,
-    boolean isInterruptible,
-    boolean isKill) {
+    boolean isInterruptible) {
 
   /** The void methods of these interfaces need no reply, because the pipe cannot lose a call. */
   private static final Set<Class<?>> ONE_WAY_INTERFACES =
@@ -58,22 +56,12 @@ record Signature(
         List.of(method.getGenericParameterTypes()),
         method.getReturnType() == void.class
             && ONE_WAY_INTERFACES.contains(method.getDeclaringClass()),
-        Arrays.asList(method.getExceptionTypes()).contains(InterruptedException.class),
-        method.equals(killOf(method.getDeclaringClass())));
-  }
-
-  /** Each lab's interface, including a custom lab's, declares kill() without a common supertype. */
-  private static @Nullable Method killOf(Class<?> interfaceType) {
-    try {
-      return interfaceType.getMethod("kill");
-    } catch (NoSuchMethodException _) {
-      return null;
-    }
+        Arrays.asList(method.getExceptionTypes()).contains(InterruptedException.class));
   }
 
   /** Whether a call needs a platform thread, so that spinning virtual threads cannot starve it. */
   boolean needsPlatformThread() {
-    return isKill
+    return Connection.isKill(method)
         || (method.getDeclaringClass() == Node.class && method.getName().endsWith("Threads"));
   }
 

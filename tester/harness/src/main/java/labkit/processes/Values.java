@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -74,17 +73,6 @@ final class Values {
 
   Values(Connection connection) {
     this.connection = connection;
-  }
-
-  /** Exercises the serialization code, so that a starting server need not wait for linking. */
-  static void warmUp() {
-    for (Object sample :
-        List.of(
-            new Node.Program("", "", "", new byte[0], List.of(""), Set.of(""), false),
-            new Disk(new byte[0], new byte[0], 0),
-            new ReplicaIds(new TreeMap<>(Map.of("", 0)), 0, 0))) {
-      Object _ = Json.decode(Json.encode(sample), sample.getClass());
-    }
   }
 
   @SuppressWarnings("unchecked") // the converter matches the declared type
