@@ -7,23 +7,18 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 import org.apiguardian.api.API;
 
 /** The files of a real-time test. They are kept afterward, so that you can inspect them. */
 @API(status = MAINTAINED)
 public record FilesOnDisk(Path folder) implements FileStore {
-
-  private interface IoAction<T> {
-    T run() throws IOException;
-  }
 
   private record OpenFile(FileChannel file) implements Output {
 
@@ -31,58 +26,45 @@ public record FilesOnDisk(Path folder) implements FileStore {
     public void append(String text) {
       ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(UTF_8));
       while (bytes.hasRemaining()) {
-        unchecked(() -> file.write(bytes));
+        Uncheck.get(() -> file.write(bytes));
       }
     }
 
     @Override
     public void close() {
-      try {
-        file.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      Uncheck.run(file::close);
     }
   }
 
   /** Creates the folder, or deletes the files that an earlier test left in it. */
   public static FilesOnDisk empty(Path folder) {
-    unchecked(() -> Files.createDirectories(folder));
+    Uncheck.get(() -> Files.createDirectories(folder));
     FilesOnDisk files = new FilesOnDisk(folder);
-    files.names().forEach(old -> unchecked(() -> Files.deleteIfExists(folder.resolve(old))));
+    files.names().forEach(old -> Uncheck.get(() -> Files.deleteIfExists(folder.resolve(old))));
     return files;
   }
 
   @Override
   public Output create(String name) {
     Path file = folder.resolve(name);
-    return new OpenFile(unchecked(() -> FileChannel.open(file, CREATE, WRITE, TRUNCATE_EXISTING)));
+    return new OpenFile(
+        Uncheck.get(() -> FileChannel.open(file, CREATE, WRITE, TRUNCATE_EXISTING)));
   }
 
   @Override
   public String read(String name) {
-    return unchecked(() -> Files.readString(folder.resolve(name)));
+    return Uncheck.get(() -> Files.readString(folder.resolve(name)));
   }
 
   @Override
   public void rename(String from, String to) {
-    unchecked(() -> Files.move(folder.resolve(from), folder.resolve(to), ATOMIC_MOVE));
+    Uncheck.get(() -> Files.move(folder.resolve(from), folder.resolve(to), ATOMIC_MOVE));
   }
 
   @Override
   public List<String> names() {
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Uncheck.get(() -> Files.list(folder))) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static <T> T unchecked(IoAction<T> action) {
-    try {
-      return action.run();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

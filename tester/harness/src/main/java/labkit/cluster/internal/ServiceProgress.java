@@ -1,17 +1,13 @@
 package labkit.cluster.internal;
 
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import labkit.events.Event;
 import org.jspecify.annotations.Nullable;
 import raft.RaftPeer;
 
 /** Tracks the last ApplyMsg that a service received, which its snapshots cover. Thread-safe. */
 public final class ServiceProgress {
-
-  private static final Map<String, Boolean> IS_RAFT_BY_CLASS_NAME = new ConcurrentHashMap<>();
 
   private record Received(Thread thread, int index) {}
 
@@ -51,17 +47,7 @@ public final class ServiceProgress {
             frame -> frame.getMethodName().equals("snapshot") && isRaft(frame.getClassName()));
   }
 
-  // Avoids computeIfAbsent, which may take a lock even if the class is already cached.
   private static boolean isRaft(String className) {
-    Boolean known = IS_RAFT_BY_CLASS_NAME.get(className);
-    if (known == null) {
-      known = isSubclassOfRaftPeer(className);
-      IS_RAFT_BY_CLASS_NAME.put(className, known);
-    }
-    return known;
-  }
-
-  private static boolean isSubclassOfRaftPeer(String className) {
     try {
       ClassLoader loader = ServiceProgress.class.getClassLoader();
       return RaftPeer.class.isAssignableFrom(Class.forName(className, false, loader));

@@ -71,11 +71,6 @@ public final class ClientExchange {
     return Optional.ofNullable(loss);
   }
 
-  /** Whether the server has sent a reply, which may never reach the client. */
-  public boolean isAnswered() {
-    return isAnswered;
-  }
-
   public MessageJson reply() {
     return reply;
   }
