@@ -16,6 +16,7 @@ import labkit.cluster.TestRun;
 import labkit.events.TraceLevel;
 import labkit.labs.kvraft.KvCluster;
 import labkit.labs.kvraft.RecordedClerk;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * Measures the cost of running servers as processes: the time for a restart under load, and the
@@ -59,7 +60,7 @@ public final class ProcessBenchmark {
     Runtime.getRuntime().halt(0);
   }
 
-  private static void run(Which mode, TestRun.Body body) throws Throwable {
+  private static void run(Which mode, Executable body) throws Throwable {
     RunSettings settings = new RunSettings(1, Set.of(), TraceLevel.FULL, ProcessMode.of(mode));
     TestRun.execute(TEST_CLASS, "benchmark", settings, body);
   }

@@ -13,11 +13,11 @@ import java.util.function.UnaryOperator;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.GoldenMessages;
 import labkit.cluster.Outcome;
-import labkit.cluster.TestRun;
 import labkit.cluster.raft.RaftCluster;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** The course's tests fail on a broken Raft, and say what is wrong. */
 @SuppressWarnings("NullAway") // broken Rafts return null
@@ -39,7 +39,7 @@ class BrokenRaftTest {
   }
 
   /** Asserts that one of the harness's checks fails the test. */
-  private static void assertHarnessFails(TestRun.Body test, String messagePattern) {
+  private static void assertHarnessFails(Executable test, String messagePattern) {
     Outcome outcome = Outcome.of(test);
     assertThat(outcome.message()).matches(messagePattern);
     assertThat(outcome.failure().orElseThrow()).isInstanceOf(CheckFailedError.class);
@@ -49,14 +49,14 @@ class BrokenRaftTest {
    * For failure messages that the original course's tests do not have; compares with the golden
    * file. Server numbers are masked, because any server may be the first to report.
    */
-  private static void assertHarnessFailsGolden(TestRun.Body test, String key) {
+  private static void assertHarnessFailsGolden(Executable test, String key) {
     Outcome outcome = Outcome.of(test);
     assertThat(outcome.failure()).containsInstanceOf(CheckFailedError.class);
     GOLDEN.assertMatches(key, outcome.message().replaceAll("server \\d", "server N"));
   }
 
   /** Asserts that an assertion in the test method itself fails. */
-  private static void assertTestFails(TestRun.Body test, String messagePattern) {
+  private static void assertTestFails(Executable test, String messagePattern) {
     Outcome outcome = Outcome.of(test);
     assertThat(outcome.message()).matches(messagePattern);
     assertThat(outcome.failure().orElseThrow()).isExactlyInstanceOf(AssertionError.class);
@@ -78,12 +78,12 @@ class BrokenRaftTest {
 
   @Test
   void unmodifiedFakesPass() {
-    List<TestRun.Body> tests =
+    List<Executable> tests =
         List.of(
             courseTests(new FakeRafts())::TestBasicAgree3B,
             courseTests(new FakeRafts())::TestRPCBytes3B,
             courseTests(new FakeRafts())::TestSnapshotInit3D);
-    for (TestRun.Body test : tests) {
+    for (Executable test : tests) {
       assertThat(Outcome.of(test).failure()).isEmpty();
     }
   }
@@ -141,11 +141,11 @@ class BrokenRaftTest {
             }
           };
         };
-    TestRun.Body election = courseTests(rafts)::TestInitialElection3A;
+    Executable election = courseTests(rafts)::TestInitialElection3A;
     Outcome outcome =
         Outcome.of(() -> {
           test.set(Thread.currentThread());
-          election.run();
+          election.execute();
         });
     assertThat(outcome.message()).contains("no peers");
     assertThat(messageReader.get()).isNotNull().isNotSameAs(test.get());

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * Marks a lab's test class. Each of its test methods runs as a {@link TestRun}. A subclass or a
@@ -69,7 +70,7 @@ public @interface LabTest {
     }
 
     /** Returns a body that first waives the assumptions that the class does not make. */
-    public static TestRun.Body withAssumptionsOf(Class<?> testClass, TestRun.Body body) {
+    public static Executable withAssumptionsOf(Class<?> testClass, Executable body) {
       Assumption[] assumed =
           annotationOf(testClass).map(LabTest::assumes).orElse(Assumption.values());
       Assumption[] waived = ArrayUtils.removeElements(Assumption.values(), assumed);
@@ -77,7 +78,7 @@ public @interface LabTest {
         for (Assumption assumption : waived) {
           TestRun.current().events().diagnosis().waive(assumption);
         }
-        body.run();
+        body.execute();
       };
     }
 

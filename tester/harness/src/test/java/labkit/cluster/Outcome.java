@@ -11,6 +11,7 @@ import java.util.Set;
 import labkit.events.TraceLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * The result of a lab test that a kit test has run.
@@ -28,24 +29,24 @@ public record Outcome(Optional<Throwable> failure, String output) {
   }
 
   /** Runs a test to its end. */
-  public static Outcome of(TestRun.Body body) {
+  public static Outcome of(Executable body) {
     return of(RunSettings.LIMIT, body);
   }
 
   /** Checks that a test passes, and returns what it has printed. */
-  public static String passes(TestRun.Body body) {
+  public static String passes(Executable body) {
     Outcome outcome = of(body);
     assertThat(outcome.failure()).isEmpty();
     return outcome.output;
   }
 
-  static Outcome of(Duration limit, TestRun.Body body) {
+  static Outcome of(Duration limit, Executable body) {
     // A simulation always uses the same seed, so that the run is repeatable.
     long seed = Simulation.isAvailable() ? 1 : RunSettings.withAnySeed().seed();
     return of(new RunSettings(seed, Set.of(), TraceLevel.FULL, ProcessMode.NONE, limit), body);
   }
 
-  public static Outcome of(RunSettings settings, TestRun.Body body) {
+  public static Outcome of(RunSettings settings, Executable body) {
     PrintStream console = System.out;
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
@@ -65,14 +66,14 @@ public record Outcome(Optional<Throwable> failure, String output) {
     return printed.replaceAll("(?m)^note: this machine stalled for .*\\R", "");
   }
 
-  private static void execute(RunSettings settings, TestRun.Body body) throws Throwable {
-    TestRun.Body test = () -> TestRun.execute("a lab test", settings, body);
+  private static void execute(RunSettings settings, Executable body) throws Throwable {
+    Executable test = () -> TestRun.execute("a lab test", settings, body);
     if (!Simulation.isAvailable()) {
-      test.run();
+      test.execute();
       return;
     }
     Throwable failure =
-        Simulation.run(settings.seed(), SimulationOptions.DEFAULT, test::run).failure();
+        Simulation.run(settings.seed(), SimulationOptions.DEFAULT, test::execute).failure();
     if (failure != null) {
       throw failure;
     }

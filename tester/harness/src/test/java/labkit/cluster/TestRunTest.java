@@ -28,6 +28,7 @@ import labkit.cluster.environment.OtherProcesses;
 import labkit.cluster.environment.ProcessControl;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** The first pass, failure or timeout decides a test's verdict. */
 class TestRunTest {
@@ -49,25 +50,25 @@ class TestRunTest {
   }
 
   /** Runs a test that executes this body and then hangs. */
-  private static Outcome hangingAfter(TestRun.Body body) {
+  private static Outcome hangingAfter(Executable body) {
     return hangingAfter(RunSettings.LIMIT, body);
   }
 
-  private static Outcome hangingAfter(Duration limit, TestRun.Body body) {
+  private static Outcome hangingAfter(Duration limit, Executable body) {
     return Outcome.of(
         limit,
         () -> {
-          body.run();
+          body.execute();
           hang();
         });
   }
 
   /** Returns the failure of a test whose explanation prepends a line to each message. */
-  private static Throwable explained(TestRun.Body body) {
+  private static Throwable explained(Executable body) {
     Outcome outcome =
         Outcome.of(() -> {
-          TestRun.current().explainFailures(message -> "all is lost\n" + message);
-          body.run();
+          TestRun.current().parts().verdict().addDiagnosis(message -> "all is lost\n" + message);
+          body.execute();
         });
     return outcome.failure().orElseThrow();
   }
@@ -344,7 +345,7 @@ class TestRunTest {
   @Test
   void seedDeterminesTheRandomChoices() throws Throwable {
     List<Long> drawn = new ArrayList<>();
-    TestRun.Body draw =
+    Executable draw =
         () -> {
           assertThat(TestRun.current().seed()).isEqualTo(4711);
           drawn.add(TestRun.current().random().nextLong());

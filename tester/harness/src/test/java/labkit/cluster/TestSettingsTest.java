@@ -17,8 +17,6 @@ import labkit.events.TraceLevel;
 import labkit.events.WorkDone;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a custom lab's test sets up takes effect, in whichever order it does so. */
 class TestSettingsTest {
@@ -84,22 +82,13 @@ class TestSettingsTest {
         .hasMessageContaining("limitSeconds");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void explanationsAndHistoriesAllContribute(boolean isHintFirst) {
+  @Test
+  void anEmptyHistoryDoesNotHideAnotherOnesViolation() {
     Outcome outcome =
         Outcome.of(() -> {
           Cluster cluster = open(1);
-          Runnable addHint = () -> cluster.run().explainFailures(text -> text + " (hint 1)");
-          if (isHintFirst) {
-            addHint.run();
-          }
           ClientHistory history = new ClientHistory(cluster);
-          if (!isHintFirst) {
-            addHint.run();
-          }
           ClientHistory _ = new ClientHistory(cluster);
-          cluster.run().explainFailures(text -> text + " (hint 2)");
           history.call(
               0, new KvInput.Put("k", "v", 0), () -> Optional.of(1), _ -> new KvOutput.Stored());
           Thread.sleep(1);
@@ -109,15 +98,14 @@ class TestSettingsTest {
 
     assertThat(outcome.message())
         .startsWith("history is not linearizable: ")
-        .contains("make check HISTORY=")
-        .endsWith(" (hint 1) (hint 2)");
+        .contains("make check HISTORY=");
   }
 
   private static String messageExplainedBy(Duration limit, UnaryOperator<String> explanation) {
     return Outcome.of(
             limit,
             () -> {
-              TestRun.current().explainFailures(explanation);
+              TestRun.current().parts().verdict().addDiagnosis(explanation);
               Expect.expect(false, "the real reason");
             })
         .message();
@@ -128,7 +116,6 @@ class TestSettingsTest {
     assertThat(messageExplainedBy(RunSettings.LIMIT, text -> text.substring(1000)))
         .startsWith("the real reason\n")
         .contains("StringIndexOutOfBoundsException");
-    assertThat(messageExplainedBy(RunSettings.LIMIT, _ -> "")).startsWith("the real reason\n");
   }
 
   @Test

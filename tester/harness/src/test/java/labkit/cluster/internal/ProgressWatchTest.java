@@ -12,12 +12,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import labkit.cluster.Cluster;
 import labkit.cluster.Outcome;
-import labkit.cluster.TestRun;
 import labkit.events.TestOutput;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** A real-time test says what it is waiting for, but only if it is stuck. */
 class ProgressWatchTest {
@@ -76,11 +76,11 @@ class ProgressWatchTest {
     return true;
   }
 
-  private static void watchPendingCall(Cluster cluster, TestRun.Body wait) throws Throwable {
+  private static void watchPendingCall(Cluster cluster, Executable wait) throws Throwable {
     cluster.operations().call("Get");
     try (ProgressWatch _ =
         new ProgressWatch(cluster.run().parts(), Thread.currentThread(), PERIOD)) {
-      wait.run();
+      wait.execute();
     }
   }
 }
