@@ -1,10 +1,8 @@
 package labkit.monitors.facts;
 
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -25,11 +23,12 @@ import org.jspecify.annotations.Nullable;
 public final class FactsUpdater {
 
   public final ClusterFacts facts = new ClusterFacts();
-  private final EnumMap<Callback, Monitor[]> subscribers = new EnumMap<>(Callback.class);
+
   private final BiConsumer<Monitor, Throwable> onFailure;
   private final FactsFromMessages messageFacts = new FactsFromMessages(facts);
 
   private final List<Monitor> allMonitors;
+  private Monitor[] activeMonitors;
   private final Map<String, LogCommand> commandsByText = new HashMap<>();
   private final PreVoteDetector preVoteDetector = new PreVoteDetector();
   private final Map<Long, RaftExchange> exchangesByRpc = new HashMap<>();
@@ -44,10 +43,7 @@ public final class FactsUpdater {
   /** If a monitor throws, it is dropped and passed to {@code onFailure}. */
   public FactsUpdater(List<Monitor> monitors, BiConsumer<Monitor, Throwable> onFailure) {
     allMonitors = List.copyOf(monitors);
-    for (Callback callback : Callback.values()) {
-      subscribers.put(
-          callback, monitors.stream().filter(callback::isOverriddenBy).toArray(Monitor[]::new));
-    }
+    activeMonitors = monitors.toArray(Monitor[]::new);
     this.onFailure = onFailure;
     monitors.forEach(monitor -> monitor.facts = facts);
     facts.violationLog.onBrokenSuspicion =
@@ -76,10 +72,9 @@ public final class FactsUpdater {
     drop(monitor -> monitor.reliesOn(assumption));
   }
 
-  /** Builds new arrays, because {@link #publish} may be iterating over an old one. */
+  /** Builds a new array, because {@link #publish} may be iterating over the old one. */
   private void drop(Predicate<Monitor> filter) {
-    subscribers.replaceAll(
-        (_, monitors) -> Stream.of(monitors).filter(filter.negate()).toArray(Monitor[]::new));
+    activeMonitors = Stream.of(activeMonitors).filter(filter.negate()).toArray(Monitor[]::new);
   }
 
   public void update(RecordedEvent recorded) {
@@ -101,7 +96,7 @@ public final class FactsUpdater {
       case Event.Saved saved when saved.server() >= 0 -> {
         ServerFacts server = facts.server(saved.server());
         server.onSaved(saved, facts);
-        publish(Callback.SAVED, it -> it.onSaved(server, saved));
+        publish(it -> it.onSaved(server, saved));
       }
       case Event.Applied(int server, int index, Object command) ->
           onApplied(server, index, command);
@@ -132,19 +127,15 @@ public final class FactsUpdater {
     ClientExchange request = facts.clientRequest().orElse(null);
     if (request != null) {
       switch (event) {
-        case Event.Sent _ ->
-            publish(Callback.CLIENT_REQUEST_SENT, it -> it.onClientRequestSent(request));
-        case Event.Delivered _ ->
-            publish(Callback.CLIENT_REQUEST_DELIVERED, it -> it.onClientRequestDelivered(request));
-        case Event.Answered _ ->
-            publish(Callback.CLIENT_REPLY_SENT, it -> it.onClientReplySent(request));
-        case Event.Arrived _ ->
-            publish(Callback.CLIENT_REPLY_RECEIVED, it -> it.onClientReplyReceived(request));
+        case Event.Sent _ -> publish(it -> it.onClientRequestSent(request));
+        case Event.Delivered _ -> publish(it -> it.onClientRequestDelivered(request));
+        case Event.Answered _ -> publish(it -> it.onClientReplySent(request));
+        case Event.Arrived _ -> publish(it -> it.onClientReplyReceived(request));
         default -> {}
       }
     }
     // Not through publish(), because this loop is the hottest code of all the monitors.
-    for (Monitor monitor : subscribersTo(Callback.EVENT)) {
+    for (Monitor monitor : activeMonitors) {
       try {
         monitor.onEvent(event);
       } catch (RuntimeException | Error thrown) {
@@ -153,12 +144,8 @@ public final class FactsUpdater {
     }
   }
 
-  private Monitor[] subscribersTo(Callback callback) {
-    return Objects.requireNonNull(subscribers.get(callback));
-  }
-
-  private void publish(Callback callback, Consumer<Monitor> call) {
-    for (Monitor monitor : subscribersTo(callback)) {
+  private void publish(Consumer<Monitor> call) {
+    for (Monitor monitor : activeMonitors) {
       try {
         call.accept(monitor);
       } catch (RuntimeException | Error thrown) {
@@ -172,7 +159,7 @@ public final class FactsUpdater {
     RaftExchange preVote = preVotes.isEmpty() ? null : preVotes.get(sent.rpc());
     if (preVote != null && facts.server(preVote.from).isUp) {
       ServerFacts candidate = facts.server(preVote.from);
-      publish(Callback.PRE_VOTE_SENT, it -> it.onPreVoteSent(preVote, candidate));
+      publish(it -> it.onPreVoteSent(preVote, candidate));
       candidate.ownVoteRequests.add(preVote);
     }
     if (rpc == null || !facts.server(rpc.from).isUp) {
@@ -184,7 +171,7 @@ public final class FactsUpdater {
     if (rpc.isFromLeader()) {
       messageFacts.learnLeaderLog(rpc, sender);
     }
-    publish(Callback.REQUEST_SENT, it -> it.onRequestSent(rpc, sender));
+    publish(it -> it.onRequestSent(rpc, sender));
     messageFacts.onRequestSent(rpc, sender);
   }
 
@@ -242,7 +229,7 @@ public final class FactsUpdater {
     }
     ServerFacts receiver = facts.server(rpc.to);
     messageFacts.recordReceiverState(rpc, receiver);
-    publish(Callback.REQUEST_DELIVERED, it -> it.onRequestDelivered(rpc, receiver));
+    publish(it -> it.onRequestDelivered(rpc, receiver));
     messageFacts.onRequestDelivered(rpc, receiver);
   }
 
@@ -270,7 +257,7 @@ public final class FactsUpdater {
             && rpc.replyTerm() < 0
             && !rpc.hasReadableResult();
     messageFacts.recordEffect(rpc, receiver);
-    publish(Callback.REPLY_SENT, it -> it.onReplySent(rpc, receiver));
+    publish(it -> it.onReplySent(rpc, receiver));
     messageFacts.onReplySent(rpc, receiver);
   }
 
@@ -282,7 +269,7 @@ public final class FactsUpdater {
     ServerFacts sender = facts.server(rpc.from);
     if (sender.isUp && rpc.senderIncarnation == sender.incarnation) {
       messageFacts.onReplyReceived(rpc, sender);
-      publish(Callback.REPLY_RECEIVED, it -> it.onReplyReceived(rpc, sender));
+      publish(it -> it.onReplyReceived(rpc, sender));
     }
   }
 
@@ -304,7 +291,7 @@ public final class FactsUpdater {
         commandsByText.computeIfAbsent(
             CommandReader.text(command).orElse(CommandReader.UNREADABLE),
             text -> new LogCommand(text, StandardRequests.readStandard(command)));
-    publish(Callback.APPLIED, it -> it.onApplied(serverFacts, index, parsed));
+    publish(it -> it.onApplied(serverFacts, index, parsed));
     serverFacts.onApplied(index);
   }
 }
