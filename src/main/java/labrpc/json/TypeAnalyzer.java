@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * field.
  *
  * <p>Each instance performs one analysis. The results are cached for the life of the process, which
- * is safe because an adapter holds no state from a run. If two threads analyze a type at once, their
- * results are equivalent.
+ * is safe because an adapter holds no state from a run. If two threads analyze a type at once,
+ * their results are equivalent.
  */
 final class TypeAnalyzer {
 

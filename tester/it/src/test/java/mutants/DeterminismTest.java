@@ -30,13 +30,13 @@ class DeterminismTest {
   @MoreOf("EventRecordingTest.recordingDoesNotChangeARun")
   void recordingDoesNotChangeARun(String lab, String tests) {
     List<String> lines =
-        LabRunner.run(Optional.empty(), LabRunner.lab(lab), tests, "-sim", "-seed", "1", "-twice");
+        LabRunner.run(Optional.empty(), Catalog.lab(lab), tests, "-sim", "-seed", "1", "-twice");
     assertThat(lines).contains("PASS").noneMatch(line -> line.contains("not deterministic"));
   }
 
   @Test
   void hashesAreTheSameInEachProcessAndDifferBetweenSeeds() throws Exception {
-    Lab lab = LabRunner.lab("lock1");
+    Lab lab = Catalog.lab("lock1");
     Pattern test = Pattern.compile("^TestManyClientsUnreliable$");
     assertThat(RunHashes.run(lab, test, 2))
         .isEqualTo(RunHashes.run(lab, test, 2))

@@ -89,6 +89,6 @@ class ProcessOnlyMutantsTest {
   }
 
   private static List<String> run(Path classes, String lab, String test, String... flags) {
-    return LabRunner.run(Optional.of(classes), LabRunner.lab(lab), "^" + test + "$", flags);
+    return LabRunner.run(Optional.of(classes), Catalog.lab(lab), "^" + test + "$", flags);
   }
 }

@@ -50,7 +50,7 @@ class ReportChecksTest {
       String file, String correct, String wrong, String lab, String test, String place) {
     PatchedSolution mutant =
         PatchedSolution.ofReference("failed-call", List.of(new Patch(file, correct, wrong)))
-            .with(new Detector(Detector.Symptom.FAILURE, LabRunner.lab(lab), test, 1, List.of()));
+            .with(new Detector(Detector.Symptom.FAILURE, Catalog.lab(lab), test, 1, List.of()));
     List<String> report =
         MutantSearch.runFromKnownSeed(mutant).report().orElseThrow().lines().stream()
             .map(String::strip)

@@ -241,7 +241,7 @@ class ReportsTest {
   private static PatchedSolution mutant(BaseSolution base, Patch bug, String lab, String test) {
     return PatchedSolution.of(base)
         .with(bug)
-        .with(new Detector(Detector.Symptom.FAILURE, LabRunner.lab(lab), test, 1, List.of()));
+        .with(new Detector(Detector.Symptom.FAILURE, Catalog.lab(lab), test, 1, List.of()));
   }
 
   /** The log of the failing run, which starts with the full report. */

@@ -79,6 +79,16 @@ class RunHashesTest {
   }
 
   @Test
+  @Tag("long")
+  void runsLab6OnItsOwnSolution() throws IOException {
+    assertThat(
+            RunHashes.run(
+                Catalog.lab("production"), Pattern.compile("^TestChangesInTwoTerms6C$"), 1))
+        .extracting(Run::kind)
+        .containsExactly(Kind.PASSED);
+  }
+
+  @Test
   void everyBatchHasHashes() throws IOException {
     List<Run> golden = golden();
 

@@ -136,7 +136,7 @@ final class CatalogFile {
   private static PatchedSolution withDetector(PatchedSolution mutant, Symptom symptom, String run) {
     Matcher words = TEST.matcher(run);
     Validate.isTrue(words.matches(), "expected LAB TEST [SEED=NUMBER]");
-    Lab lab = LabRunner.lab(words.group(1));
+    Lab lab = Catalog.lab(words.group(1));
     int seed = words.group(3) == null ? 1 : Integer.parseInt(words.group(3));
     return mutant.with(
         new Detector(symptom, lab, words.group(2), seed, mutant.detector().labelRules()));

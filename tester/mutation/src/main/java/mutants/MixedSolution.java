@@ -39,7 +39,7 @@ record MixedSolution(PatchedSolution mutant, String design, Lab lab, String test
             words[0], Stream.concat(Catalog.bases().stream(), Catalog.mutants().stream()).toList());
     return words.length == 2
         ? new MixedSolution(mutant, words[1], mutant.detector().lab(), mutant.detector().test())
-        : new MixedSolution(mutant, words[1], LabRunner.lab(words[2]), words[3]);
+        : new MixedSolution(mutant, words[1], Catalog.lab(words[2]), words[3]);
   }
 
   InnocentLayer innocent() {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -146,7 +145,7 @@ public final class TableOptions {
             memory, () -> new Runner(Machine.LOCAL, memory, Isolation.NONE), problem::complete);
     var _ = problem.thenRun(pool::stop);
     List<R> printed = new ArrayList<>();
-    Map<S, R> waiting = new IdentityHashMap<>();
+    IdentityHashMap<S, R> waiting = new IdentityHashMap<>();
     Function<S, Pool.Job> jobFor =
         solution ->
             runner -> {

@@ -10,14 +10,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import labkit.MoreOf;
 import labkit.report.Screen;
 import labkit.verdict.TaskResult;
 import mutants.Detector.Label;
 import mutants.Detector.LabelRule;
-import mutants.RunHashes.Run;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,16 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A program that prints a table fails if a row is wrong, or if it has nothing to check. */
 class TablesTest {
-
-  @Test
-  @Tag("long")
-  void hashesRunLab6OnItsOwnSolution() throws Exception {
-    assertThat(
-            RunHashes.run(
-                LabRunner.lab("production"), Pattern.compile("^TestChangesInTwoTerms6C$"), 1))
-        .extracting(Run::kind)
-        .containsExactly(PASSED);
-  }
 
   @Test
   void aMutantMustBeCaughtOnceItsKnownSeedHasBeenTried() {

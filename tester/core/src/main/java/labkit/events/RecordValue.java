@@ -1,13 +1,13 @@
 package labkit.events;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.commons.lang3.reflect.FieldUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +22,8 @@ public record RecordValue(String type, Map<String, String> fields) implements Re
       new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
-          return Stream.of(type.getRecordComponents())
-              .map(it -> FieldUtils.getDeclaredField(type, it.getName(), /* forceAccess= */ true))
+          return Stream.of(type.getDeclaredFields())
+              .filter(it -> !Modifier.isStatic(it.getModifiers()) && it.trySetAccessible())
               .toList();
         }
       };

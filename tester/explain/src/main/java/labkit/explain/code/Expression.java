@@ -5,7 +5,6 @@ import java.lang.constant.ConstantDescs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An instruction that produces or stores a value, and the expressions that it consumes. */
@@ -109,7 +108,7 @@ final class Expression {
 
   /** For a call outside the solution, the positions of the operands that it may change. */
   List<Integer> changedOperands() {
-    return Stream.ofNullable(foreignCall)
+    return Optional.ofNullable(foreignCall).stream()
         .flatMap(it -> it.changed().stream())
         .map(it -> hasReceiver() ? it : it - 1)
         .filter(it -> 0 <= it && it < operands.size())

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import labkit.Lab;
-import labkit.ProjectLayout;
 import labkit.runner.BuiltKit;
 import labkit.runner.InProcessRunner;
 import org.apache.commons.lang3.ArrayUtils;
@@ -15,21 +14,7 @@ import org.apache.commons.lang3.function.Failable;
 /** Runs a lab's tests, and captures the runner's output as a student would see it. */
 public final class LabRunner {
 
-  private static final List<Lab> LABS = Failable.get(() -> Lab.all(ProjectLayout.CURRENT));
-
   private LabRunner() {}
-
-  /**
-   * The lab with this make target.
-   *
-   * @throws IllegalArgumentException if there is none
-   */
-  static Lab lab(String target) {
-    return LABS.stream()
-        .filter(lab -> lab.name().equals(target))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("unknown lab: " + target));
-  }
 
   /**
    * Runs tests, and returns the runner's output.
@@ -58,6 +43,6 @@ public final class LabRunner {
       Path classes, String target, String test, int firstSeed, int lastSeed, String... flags) {
     String[] all =
         ArrayUtils.addAll(flags, "-seeds", firstSeed + "-" + lastSeed, "-j", "1", "-failfast");
-    return run(Optional.of(classes), lab(target), "^(" + test + ")$", all);
+    return run(Optional.of(classes), Catalog.lab(target), "^(" + test + ")$", all);
   }
 }
