@@ -116,12 +116,8 @@ golden scenarios:
 
 # ---- Releases.
 
-target/handout-raft.jar: target/kit.jar
-	@rm -rf target/raft && mkdir target/raft && $(JAVA) labkit.solution.SolutionCommand raft target/raft
-	@$(JAVA) labkit.packaging.Archive "$@" target/raft ""
-
 # Saves this commit's data and programs in src/test/fixtures/released; see CONTRIBUTING.md.
-freeze: target/handout-raft.jar tools
+freeze: tools
 	@$(AGAIN) TEST=ApiTest,VersionTest,MakeNamesTest MODULE=it kit-tests
 	@rm -rf target/freeze && mkdir target/freeze
-	@$(TOOL) released.Freeze "$$(git rev-parse --short=7 HEAD)" target/handout-raft.jar
+	@$(TOOL) released.Freeze "$$(git rev-parse --short=7 HEAD)"

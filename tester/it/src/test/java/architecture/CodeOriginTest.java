@@ -77,7 +77,6 @@ class CodeOriginTest {
   }
 
   private static CodeOrigin expectedOrigin(String className) {
-
     if (OBSERVERS.contains(className)) {
       return CodeOrigin.KIT;
     }

@@ -133,7 +133,6 @@ class ScriptsTest {
   @MethodSource("targets")
   @Sampled("figure-8,")
   void catchesItsMutant(ScriptTarget target) throws Exception {
-
     Path classes = Catalog.mutant(target.mutant).compile();
     ScriptFile script = ScriptFile.of(SCRIPTS.resolve(target.script + ".play"));
     try (SimulationWorker process =

@@ -8,21 +8,24 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import labkit.KitVersion;
 import labkit.course.copies.Fingerprints;
 import labkit.files.FileTree;
+import labkit.packaging.Archive;
 import labkit.runner.ShellCommand;
 import labkit.solution.KitFiles;
 import labkit.solution.ReleasedContracts;
+import labkit.solution.SolutionCompiler;
 import mutants.SolutionSources;
 import ownlab.PageStep;
 
 /**
  * {@code make freeze}: writes the files of a new {@link Release}, and makes it the baseline of this
- * package's tests. The arguments are the commit and the compiled Raft.
+ * package's tests. The argument is the commit.
  */
 final class Freeze {
 
@@ -36,7 +39,7 @@ final class Freeze {
     this.scratch = scratch;
   }
 
-  public static void main(String[] arguments) throws IOException, InterruptedException {
+  public static void main(String[] arguments) throws Exception {
     String commit = arguments[0];
     Path archive = Release.ARCHIVES.resolve(commit + Release.ZIP);
     if (Files.exists(archive)) {
@@ -52,7 +55,8 @@ final class Freeze {
     freeze.freezeGrades();
 
     Release programs = new Release(Files.createDirectory(scratch.resolve("programs")));
-    Files.copy(Path.of(arguments[1]), programs.file("raft.jar"));
+    SolutionCompiler.compilePackages(CURRENT, Map.of(), List.of("raft"), scratch);
+    Archive.write(programs.file("raft.jar"), scratch.resolve("raft"), scratch.resolve("raft"));
     FileTree.copy(CURRENT.mainSources(), programs.file("java"));
     FileTree.copy(CURRENT.separateSolutions().resolve("production"), programs.file("lab6"));
 

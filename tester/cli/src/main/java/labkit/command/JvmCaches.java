@@ -170,15 +170,13 @@ record JvmCaches(ProjectLayout project) {
     if (areUpToDate() || !tryLock()) {
       return;
     }
-    // A JVM that gets a signal would still spend many seconds on writing its cache. An ordinary
-    // exit
-    // halts, and so skips this hook.
+    // The folder goes first, so that the next step fails rather than installing a partial cache.
     Runnable abandon =
         () -> {
-          ProcessTree.killDescendants(ProcessHandle.current());
           CacheFolder.discard(recordingFolder());
+          ProcessTree.killDescendants(ProcessHandle.current()); // or each would finish its cache
         };
-    Runtime.getRuntime().addShutdownHook(new Thread(abandon));
+    Runtime.getRuntime().addShutdownHook(new Thread(abandon)); // an ordinary exit skips it
     try {
       // "train" calls runTrainingWorkload(), whose test worker records the RUN cache.
       List<String> train = labCommand(recordingOptions(temporaryFile(Cache.LAB)), List.of("train"));

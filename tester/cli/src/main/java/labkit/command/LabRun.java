@@ -137,7 +137,6 @@ record LabRun(
 
   /** The flags for watch mode and the playground, which always simulate and choose their seeds. */
   Flags simulatedFlags(SolutionBuild build) {
-
     Map<String, String> values = new HashMap<>(variables.values());
     values.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS", "FIELD", "STOP", "COVER"));
     values.put("SIM", "1");

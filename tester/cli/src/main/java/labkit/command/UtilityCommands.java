@@ -11,7 +11,7 @@ import labkit.ProjectLayout;
 import labkit.TextFile;
 import labkit.files.FileTree;
 import labkit.runner.CheckHistoryCommand;
-import labkit.solution.SolutionCommand;
+import labkit.solution.SolutionCompiler;
 import labkit.solution.SolutionRejectedException;
 import labkit.solution.VerifierCommand;
 
@@ -69,7 +69,7 @@ record UtilityCommands(
   private boolean checkSubmission() throws IOException, SolutionRejectedException {
     Path folder = Files.createTempDirectory(project.target().toAbsolutePath(), "check-");
     try {
-      SolutionCommand.compileAll(project, variables.values(), folder);
+      SolutionCompiler.compileAll(project, variables.values(), folder);
       return VerifierCommand.verify(project, folder, List.of());
     } finally {
       FileTree.delete(folder);

@@ -26,7 +26,6 @@ public final class ResultText {
   }
 
   private static String cause(Timeline timeline, RunSummary summary) {
-
     return Cause.of(timeline)
         .filter(it -> !it.isInTestsMessage())
         .map(it -> it.asViolation().map(Violation::line).orElse(it.headline()))

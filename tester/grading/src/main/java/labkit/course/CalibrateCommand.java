@@ -31,7 +31,6 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
 
   @Override
   public Integer call() throws Exception {
-
     Assignment course = options.assignment.findWithoutResults();
     GradingSettings settings = options.createSettings(project(), course, machine());
     Map<String, Double> floors =

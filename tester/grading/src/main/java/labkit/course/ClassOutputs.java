@@ -46,7 +46,6 @@ record ClassOutputs(ResultsFolder results) {
    * ignored as a whole, but one that was in use may also hold the instructor's own work.
    */
   void hideFromGit(Collection<String> ids) throws IOException {
-
     GitIgnore.add(results.path().resolve(ClassReport.NAME));
 
     for (String id : ids) {
@@ -66,7 +65,6 @@ record ClassOutputs(ResultsFolder results) {
   }
 
   private int recomputeWithLock(TestList testList) throws IOException {
-
     StoredGrades grades = StoredGrades.open(results, testList);
     unknownIdNotes(grades.plan(), List.of()).forEach(System.err::println);
     List<String> ids = results.ids();

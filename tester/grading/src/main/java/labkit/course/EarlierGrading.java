@@ -209,7 +209,6 @@ record EarlierGrading(
   }
 
   private static String describeDifference(Metadata stored, Metadata current) {
-
     return stored.jdk() == null || release(stored).equals(release(current))
         ? "kit"
         : "JDK (%s, not %s)".formatted(stored.jdk(), current.jdk());

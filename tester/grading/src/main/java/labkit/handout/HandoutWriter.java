@@ -25,7 +25,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.TestList;
 import labkit.solution.KitFiles;
 import labkit.solution.PrivateTests;
-import labkit.solution.SolutionCommand;
+import labkit.solution.SolutionCompiler;
 import labkit.solution.SolutionRejectedException;
 
 /** Writes the files of a handout for the chosen labs into a new folder. */
@@ -275,7 +275,7 @@ final class HandoutWriter {
       throws IOException, SolutionRejectedException {
     Path classes = Files.createTempDirectory(project.target(), "staging-");
     try {
-      SolutionCommand.compilePackages(project, environment, precompiledPackages, classes);
+      SolutionCompiler.compilePackages(project, environment, precompiledPackages, classes);
       libraries.write(classes, precompiledPackages);
     } finally {
       FileTree.delete(classes);

@@ -19,8 +19,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
 /**
- * Reads zip files, and writes reproducible ones: {@code labkit.packaging.Archive ZIP ROOT FOLDER}
- * packs a folder with names relative to the root.
+ * Reads zip files, and writes reproducible ones.
  *
  * <p>Only files that start with {@code #!} are executable, and a key is private. Timestamps are
  * derived from the contents rather than fixed, because a JVM uses a jar's size and timestamp to
@@ -41,11 +40,6 @@ public final class Archive {
   private static final int KEY_MODE = 0100600;
 
   private Archive() {}
-
-  public static void main(String[] arguments) throws IOException {
-    Path root = Path.of(arguments[1]);
-    write(Path.of(arguments[0]), root, root.resolve(arguments[2]));
-  }
 
   public static void write(Path zip, Path root, Path folder) throws IOException {
     write(zip, entriesOf(root, folder));

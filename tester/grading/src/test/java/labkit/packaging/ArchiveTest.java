@@ -63,7 +63,7 @@ class ArchiveTest {
     write("kit/empty", "", modes);
     write("other", "not in it", modes);
     Path zip = root.resolve(name);
-    Archive.main(new String[] {zip.toString(), root.toString(), "kit"});
+    Archive.write(zip, root, root.resolve("kit"));
     return zip;
   }
 

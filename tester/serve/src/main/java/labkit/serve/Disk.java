@@ -111,7 +111,7 @@ final class Disk implements Persister.Sink, Closeable {
   @Override
   public synchronized void saved(byte[] newState) {
     int common = raftState.commonPrefixLength(newState);
-    if (common < newState.length || common < raftState.length()) {
+    if (common < newState.length || common < raftState.size()) {
       change(common, Arrays.copyOfRange(newState, common, newState.length));
     }
   }
@@ -125,7 +125,7 @@ final class Disk implements Persister.Sink, Closeable {
 
   @Override
   public synchronized void appended(byte[] moreState) {
-    change(raftState.length(), moreState);
+    change(raftState.size(), moreState);
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // the caller holds the lock
@@ -170,12 +170,12 @@ final class Disk implements Persister.Sink, Closeable {
 
   // The caller holds the lock.
   private Write takeChanges() {
-    boolean rewrites = isSnapshotNew || file.isBloated(raftState.length() + snapshot.length);
+    boolean rewrites = isSnapshotNew || file.isBloated(raftState.size() + snapshot.length);
     int from = rewrites ? 0 : keptLength;
     byte[] bytes = raftState.copyFrom(from);
     byte[] currentSnapshot = snapshot;
     isSnapshotNew = false;
-    keptLength = raftState.length();
+    keptLength = raftState.size();
     return rewrites ? () -> file.rewrite(bytes, currentSnapshot) : () -> file.append(from, bytes);
   }
 

@@ -43,7 +43,6 @@ final class Excerpt {
   private final Set<Step> kept = new HashSet<>();
 
   Excerpt(Recording recording, List<Step> starts, List<Step> waiting, Waits waits) {
-
     skips = new Skips(recording);
     lastNumber = recording.steps().getLast().number;
     starts.forEach(step -> offer(step, 0));

@@ -24,7 +24,6 @@ final class StateExport {
   private final List<ObjectHistory> objects = new ArrayList<>();
 
   StateExport(Recording recording, List<Step> kept) {
-
     previews = recording.previews();
     stepNumbers = kept.stream().mapToInt(it -> it.number).toArray();
     lastNumber = recording.steps().getLast().number;

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,30 +12,12 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.files.FileTree;
 
-/**
- * Compiles the solution that the make variables SOLUTION, RAFT and LIBS choose, without tests.
- *
- * <p>The Makefile runs {@code SolutionCommand raft FOLDER} to compile only the solution's Raft into
- * a folder, without local variable names. That exits with 1 if the solution is rejected or does not
- * compile, and with 2 if a variable is invalid.
- */
-public final class SolutionCommand {
+/** Compiles the solution that the make variables SOLUTION, RAFT and LIBS choose, without tests. */
+public final class SolutionCompiler {
 
   private static final String RAFT = "raft";
 
-  private SolutionCommand() {}
-
-  public static void main(String[] arguments) throws IOException {
-    Locale.setDefault(Locale.Category.FORMAT, Locale.US); // javac's messages may still be localized
-    if (!arguments[0].equals(RAFT)) {
-      throw new IllegalArgumentException("no command " + arguments[0]);
-    }
-    try {
-      compileRaft(BuildRequest.from(ProjectLayout.CURRENT, System.getenv()), Path.of(arguments[1]));
-    } catch (SolutionRejectedException e) {
-      System.exit(e.report());
-    }
-  }
+  private SolutionCompiler() {}
 
   private static void compileRaft(BuildRequest request, Path folder)
       throws SolutionRejectedException, IOException {
