@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.AtomicReference;
 import labrpc.json.RegisteredTypes.Registered;
 import org.jspecify.annotations.Nullable;
 
@@ -31,21 +30,11 @@ import org.jspecify.annotations.Nullable;
  * adapters for it and for the types of its fields, or throws an error that names the offending
  * field.
  *
- * <p>Each instance performs one analysis. The results are cached for the life of the process, which
- * is safe because an adapter holds no state from a run. If two threads analyze a type at once,
- * their results are equivalent.
+ * <p>Each instance performs one analysis. The results are cached and shared.
  */
 final class TypeAnalyzer {
 
-  /** Not a hash map, because in a simulation every class has the same identity hash code. */
-  private static final ClassValue<AtomicReference<@Nullable TypeAdapter<Object>>> CLASS_ADAPTERS =
-      new ClassValue<>() {
-        @Override
-        protected AtomicReference<@Nullable TypeAdapter<Object>> computeValue(Class<?> type) {
-          return new AtomicReference<>();
-        }
-      };
-
+  /** The adapters for generic types. Adapters for plain classes are cached in {@link KnownType}. */
   private static final ConcurrentMap<Type, TypeAdapter<Object>> GENERIC_ADAPTERS =
       new ConcurrentHashMap<>();
 
@@ -94,14 +83,14 @@ final class TypeAnalyzer {
   }
 
   private static @Nullable TypeAdapter<Object> cached(Type type) {
-    return type instanceof Class<?> c ? CLASS_ADAPTERS.get(c).get() : GENERIC_ADAPTERS.get(type);
+    return type instanceof Class<?> c ? KnownType.of(c).adapter : GENERIC_ADAPTERS.get(type);
   }
 
   private static void cache(Type type, TypeAdapter<Object> adapter) {
-    if (type instanceof Class<?> c) {
-      CLASS_ADAPTERS.get(c).compareAndSet(null, adapter);
-    } else {
+    if (!(type instanceof Class<?> c)) {
       GENERIC_ADAPTERS.putIfAbsent(type, adapter);
+    } else if (KnownType.of(c).adapter == null) {
+      KnownType.of(c).adapter = adapter;
     }
   }
 

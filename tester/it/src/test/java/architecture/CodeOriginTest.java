@@ -38,22 +38,29 @@ class CodeOriginTest {
           "labkit.cluster.raft",
           "labkit.cluster.scripts",
           "labkit.processes.remote",
-          "labrpc");
+          "labrpc",
+          "labrpc.json");
 
   private static final Set<String> SIMULATED_CLASSES =
       Set.of(
           "codec.Codec",
-          "labrpc.json.Json",
-          "labrpc.json.PerServer",
-          "labrpc.json.RegisteredTypes",
           "trace.Probe",
           "trace.Trace",
           "raft.Persister",
           "raft.ApplyChannel",
           "shardkv.ShardConfig");
 
-  /** The exception within the simulated packages, which relies on the real garbage collector. */
-  private static final Set<String> OBSERVERS = Set.of("labkit.cluster.raft.RetainedObjects");
+  /**
+   * Exceptions within the simulated packages. The first relies on the garbage collector, which is
+   * not simulated. The others are the encoder's caches and buffers, which never block.
+   */
+  private static final Set<String> OBSERVERS =
+      Set.of(
+          "labkit.cluster.raft.RetainedObjects",
+          "labrpc.json.EncodedElements",
+          "labrpc.json.Immutability",
+          "labrpc.json.MemberHandles",
+          "labrpc.json.QuickWriter");
 
   /** Everything else is user code: the contracts, and what students write in the same packages. */
   private static final List<String> KIT_PREFIXES = List.of("labkit.", "labrpc.");

@@ -6,17 +6,15 @@ import org.junit.jupiter.api.Test;
 
 class RegisteredTypesTest {
 
-  record Namesake() {}
-
-  interface Elsewhere {
-    record Namesake() {}
-  }
+  record Contended() {}
 
   @Test
-  void doesNotMistakeAClassForARegisteredOneWithItsSimpleName() {
-    Json.register(Namesake.class);
+  void completesARegistrationThatAnotherThreadHasBegun() {
+    Json.register(Contended.class);
+    KnownType.of(Contended.class).registered = null; // as if only the tag had been published
 
-    assertThat(RegisteredTypes.ofType(Namesake.class)).isNotNull();
-    assertThat(RegisteredTypes.ofType(Elsewhere.Namesake.class)).isNull();
+    Json.register(Contended.class);
+
+    assertThat(RegisteredTypes.ofType(Contended.class)).isNotNull();
   }
 }

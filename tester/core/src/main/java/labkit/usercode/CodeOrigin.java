@@ -111,16 +111,17 @@ public enum CodeOrigin {
   /** These count as {@link #KIT}, although their packages would be classified otherwise. */
   private static final List<String> UNSIMULATED_KIT_PREFIXES =
       List.of(
-          "labkit.cluster.raft.RetainedObjects", "labkit.cluster.requirements.", "labrpc.json.");
+          "labkit.cluster.raft.RetainedObjects",
+          "labkit.cluster.requirements.",
+          "labrpc.json.EncodedElements",
+          "labrpc.json.Immutability",
+          "labrpc.json.MemberHandles",
+          "labrpc.json.QuickWriter");
 
-  /** The kit's simulated classes in packages that are otherwise the user's, or not simulated. */
+  /** The kit's classes in packages that are otherwise the user's. */
   private static final Set<String> SIMULATED_CLASSES =
       Set.of(
           "codec.Codec",
-          // Each run starts with no types registered, but keeps the adapters of earlier runs.
-          "labrpc.json.Json",
-          "labrpc.json.PerServer",
-          "labrpc.json.RegisteredTypes",
           "raft.ApplyChannel",
           "raft.Persister",
           // The invariant monitors call ShardConfig. As user code, its loops would advance virtual
@@ -140,16 +141,14 @@ public enum CodeOrigin {
     if (!Standalone.hasLabHarness()) {
       return className.startsWith(KIT_PREFIX) ? KIT : USER;
     }
-    if (SIMULATED_CLASSES.contains(topLevelClass(className))) {
-      return SIMULATED_KIT;
-    }
     if (isInAny(UNSIMULATED_KIT_PREFIXES, className)) {
       return KIT;
     }
     if (isInAny(TEST_HELPER_PACKAGES, className)) {
       return USER;
     }
-    if (isInAny(SIMULATED_PACKAGES, className)) {
+    if (isInAny(SIMULATED_PACKAGES, className)
+        || SIMULATED_CLASSES.contains(topLevelClass(className))) {
       return SIMULATED_KIT;
     }
     return className.startsWith(KIT_PREFIX) ? KIT : USER;
