@@ -97,11 +97,26 @@ class LabSwitchTest {
       List<Long> before = workers();
 
       assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
-      assertThat(workers()).as("the JVM that supplied the order has gone").isEqualTo(before);
+      List<Long> both = workers();
+      assertThat(both).as("with the JVM that supplied the order").hasSize(2).containsAll(before);
 
       run(runner, "RedFirst");
       assertSameRun(run(runner, "BlueFirst", CHECKED), freshBlueFirst);
-      assertThat(workers()).as("with the check's").hasSize(2).containsAll(before);
+      assertThat(workers()).as("the check starts no JVM").hasSameElementsAs(both);
+    }
+  }
+
+  @Test
+  void endsTheJvmThatSuppliedTheOrderIfMemoryIsShort() throws Exception {
+    MemoryBudget memory = MemoryBudget.reservingHeaps(1_600, LIMITS.heapMb());
+    assertThat(memory.maxWorkers()).isEqualTo(2);
+    try (Runner runner = new Runner(Machine.LOCAL, memory, Isolation.NONE);
+        Runner _ = new Runner(Machine.LOCAL, memory, Isolation.NONE)) {
+      run(runner, "RedFirst");
+      List<Long> before = workers();
+
+      assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
+      assertThat(workers()).isEqualTo(before);
     }
   }
 
@@ -140,7 +155,7 @@ class LabSwitchTest {
     List<Long> before = workers();
 
     assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
-    assertThat(workers()).hasSize(1).doesNotContainAnyElementsOf(before);
+    assertThat(workers()).hasSize(2).doesNotContainAnyElementsOf(before);
   }
 
   @Test

@@ -171,8 +171,8 @@ class SimulatedRunTest {
   }
 
   @Test
-  void whyFlagCountsSeedsThatFailWithoutInjectedFaults() {
-    WHY.get().assertFails().containsPattern("why: .*\n +5 of 20 ");
+  void whyFlagSaysThatAFailureNeedsNoInjectedFaults() {
+    WHY.get().assertFails().contains("why: the failure needs no faults or delays");
   }
 
   @Test
