@@ -7,6 +7,8 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -63,8 +65,10 @@ public record FilesOnDisk(Path folder) implements FileStore {
 
   @Override
   public List<String> names() {
-    try (Stream<Path> files = Uncheck.get(() -> Files.list(folder))) {
+    try (Stream<Path> files = Files.list(folder)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }
