@@ -157,13 +157,14 @@ final class Freeze {
     Files.writeString(
         plan,
         """
-        {"name": "frozen", "isolation": "none", "audit": "none", "seeds": 2, "parts": [
+        {"name": "frozen", "rules": "%s", "isolation": "none", "audit": "none", "seeds": 2, "parts": [
           {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 1}]},
           {"name": "3C", "withFailures": 0.9, "tests": [
             {"name": "TestPersist13C", "points": 2},
             {"name": "TestScriptLateVote3C", "points": 1, "seeds": 12, "floor": 1}]},
           {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 1}]}]}
-        """);
+        """
+            .formatted(KitVersion.ofTests()));
     ShellCommand.Result printed =
         ShellCommand.run(
             "build/grade run --isolation none --submissions %s --plan %s --out %s"
