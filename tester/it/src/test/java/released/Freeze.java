@@ -8,18 +8,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import labkit.KitVersion;
 import labkit.course.copies.Fingerprints;
 import labkit.files.FileTree;
-import labkit.packaging.Archive;
 import labkit.runner.ShellCommand;
 import labkit.solution.KitFiles;
 import labkit.solution.ReleasedContracts;
-import labkit.solution.SolutionCompiler;
 import mutants.SolutionSources;
 import ownlab.PageStep;
 
@@ -39,7 +36,7 @@ final class Freeze {
     this.scratch = scratch;
   }
 
-  public static void main(String[] arguments) throws Exception {
+  public static void main(String[] arguments) throws IOException, InterruptedException {
     String commit = arguments[0];
     Path archive = Release.ARCHIVES.resolve(commit + Release.ZIP);
     if (Files.exists(archive)) {
@@ -55,8 +52,7 @@ final class Freeze {
     freeze.freezeGrades();
 
     Release programs = new Release(Files.createDirectory(scratch.resolve("programs")));
-    SolutionCompiler.compilePackages(CURRENT, Map.of(), List.of("raft"), scratch);
-    Archive.write(programs.file("raft.jar"), scratch.resolve("raft"), scratch.resolve("raft"));
+    freeze.freezeRaft(programs.file("raft.jar"));
     FileTree.copy(CURRENT.mainSources(), programs.file("java"));
     FileTree.copy(CURRENT.separateSolutions().resolve("production"), programs.file("lab6"));
 
@@ -70,6 +66,16 @@ final class Freeze {
     Files.write(MakeNames.RELEASED, MakeNames.forUsers());
     GradedFiles.of(Path.of(""), KitVersion.number()).write(GradedFiles.RELEASED);
     System.out.println(archive + " is ready; look through " + scratch + " and commit it");
+  }
+
+  /** The compiled Raft that students of Lab 4 get. */
+  private void freezeRaft(Path jar) throws IOException, InterruptedException {
+    Path out = scratch.resolve("handout");
+    ShellCommand.Result printed = ShellCommand.run("make handout PARTS=4 OUT=" + out);
+    if (printed.status() != 0) {
+      throw new IllegalStateException("no handout was built: " + printed.text());
+    }
+    Files.copy(out.resolve("raft-labs/lib/raft.jar"), jar);
   }
 
   /** Lets later kits recognize this release's contracts, starter code and solutions. */
