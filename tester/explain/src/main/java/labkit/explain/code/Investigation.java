@@ -318,6 +318,7 @@ public final class Investigation {
         Inspection.setLockListener(locks);
         if (isTimeToLook(entry.nanos())
             && new HangAnalysis(stuck, log, locks).canBeginEarly(question.violation)) {
+          endRecording(); // now, because even starting the experiment's thread changes the run
           begin(examine(stuck, log));
         }
       }
@@ -340,7 +341,7 @@ public final class Investigation {
     if (recording != null) {
       return;
     }
-    recording = recorder.snapshot(Simulation.nanosSinceStart());
+    endRecording();
     InspectedThread failing = Inspection.runningThreadOrNull();
     if (failing != null
         && !hasFoundBlamed
@@ -350,6 +351,11 @@ public final class Investigation {
       symptom.blamed =
           ThreadSteps.of(failing).recentReturn(Simulation.nanosSinceStart()).orElse(null);
     }
+  }
+
+  /** Keeps the steps so far, and where each thread is waiting. */
+  private void endRecording() {
+    recording = recorder.snapshot(Simulation.nanosSinceStart());
     symptom.lockWaits = locks.waits();
     Predicate<ThreadPosition> stage = question.holdup.map(OpenQuestion::threads).orElse(_ -> false);
     for (InspectedThread thread : Inspection.liveThreads()) {
