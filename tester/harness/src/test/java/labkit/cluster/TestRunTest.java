@@ -67,7 +67,7 @@ class TestRunTest {
   private static Throwable explained(Executable body) {
     Outcome outcome =
         Outcome.of(() -> {
-          TestRun.current().parts().verdict().addDiagnosis(message -> "all is lost\n" + message);
+          TestRun.current().explainFailures(message -> "all is lost\n" + message);
           body.execute();
         });
     return outcome.failure().orElseThrow();

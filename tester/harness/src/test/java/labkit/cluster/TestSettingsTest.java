@@ -17,6 +17,8 @@ import labkit.events.TraceLevel;
 import labkit.events.WorkDone;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a custom lab's test sets up takes effect, in whichever order it does so. */
 class TestSettingsTest {
@@ -82,13 +84,22 @@ class TestSettingsTest {
         .hasMessageContaining("limitSeconds");
   }
 
-  @Test
-  void anEmptyHistoryDoesNotHideAnotherOnesViolation() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void explanationsAndHistoriesAllContribute(boolean isHintFirst) {
     Outcome outcome =
         Outcome.of(() -> {
           Cluster cluster = open(1);
+          Runnable addHint = () -> cluster.run().explainFailures(text -> text + " (hint 1)");
+          if (isHintFirst) {
+            addHint.run();
+          }
           ClientHistory history = new ClientHistory(cluster);
+          if (!isHintFirst) {
+            addHint.run();
+          }
           ClientHistory _ = new ClientHistory(cluster);
+          cluster.run().explainFailures(text -> text + " (hint 2)");
           history.call(
               0, new KvInput.Put("k", "v", 0), () -> Optional.of(1), _ -> new KvOutput.Stored());
           Thread.sleep(1);
@@ -98,14 +109,15 @@ class TestSettingsTest {
 
     assertThat(outcome.message())
         .startsWith("history is not linearizable: ")
-        .contains("make check HISTORY=");
+        .contains("make check HISTORY=")
+        .endsWith(" (hint 1) (hint 2)");
   }
 
   private static String messageExplainedBy(Duration limit, UnaryOperator<String> explanation) {
     return Outcome.of(
             limit,
             () -> {
-              TestRun.current().parts().verdict().addDiagnosis(explanation);
+              TestRun.current().explainFailures(explanation);
               Expect.expect(false, "the real reason");
             })
         .message();
@@ -116,6 +128,7 @@ class TestSettingsTest {
     assertThat(messageExplainedBy(RunSettings.LIMIT, text -> text.substring(1000)))
         .startsWith("the real reason\n")
         .contains("StringIndexOutOfBoundsException");
+    assertThat(messageExplainedBy(RunSettings.LIMIT, _ -> "")).startsWith("the real reason\n");
   }
 
   @Test

@@ -20,6 +20,7 @@ import labkit.events.EventHooks;
 import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.usercode.RemoteThrowable;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ public final class TestVerdict {
   private final CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
   private final AtomicBoolean decided = new AtomicBoolean();
   private final Queue<UnaryOperator<String>> diagnoses = new ConcurrentLinkedQueue<>();
-
+  private final Queue<UnaryOperator<String>> explanations = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Throwable firstFailure;
 
   /** False if a check has rejected what a server did, rather than what it failed to do. */
@@ -67,9 +68,17 @@ public final class TestVerdict {
     return decided.get();
   }
 
-  /** Adds an analysis of a failed check. Only the first one that changes the message counts. */
+  /**
+   * Adds one of the kit's own analyses, which must see a check's original message. Only the first
+   * one that changes the message counts.
+   */
   public void addDiagnosis(UnaryOperator<String> diagnosis) {
     diagnoses.add(diagnosis);
+  }
+
+  /** Adds a test's rewriter. All of them apply, in order, after the diagnosis. */
+  public void addExplanation(UnaryOperator<String> explanation) {
+    explanations.add(explanation);
   }
 
   /** Lets a diagnosis add a line that guesses at the cause. */
@@ -152,12 +161,13 @@ public final class TestVerdict {
     }
     String message = String.valueOf(failure.getMessage());
     String diagnosed = diagnose(message);
-    String explainedMessage = messagePrefix + diagnosed;
+    String explainedMessage = messagePrefix + explain(diagnosed);
     if (explainedMessage.equals(message)) {
       return failure;
     }
     if (failure instanceof CheckFailedError check) {
-      // A diagnosis has found another failure behind the check's, whereas a prefix only rewords it.
+      // A diagnosis has found another failure behind the check's, whereas an explanation only
+      // rewords it.
       return check
           .withGist(diagnosed.equals(message) ? check.gist() : diagnosed)
           .withMessage(explainedMessage);
@@ -167,21 +177,37 @@ public final class TestVerdict {
     return explained;
   }
 
-  /** A broken diagnosis must not lose the message, or keep the test from ending. */
   private String diagnose(String original) {
-    try {
-      for (UnaryOperator<String> diagnosis : diagnoses) {
-        String message = diagnosis.apply(original);
-        if (!message.equals(original)) {
-          return message;
-        }
+    for (UnaryOperator<String> diagnosis : diagnoses) {
+      String message = rewriteSafely(diagnosis, original);
+      if (!message.equals(original)) {
+        return message;
       }
-      return original;
-    } catch (Throwable e) {
-      return original
-          + "\nthe function that explains this failure threw "
-          + RemoteThrowable.safeToPrint(e);
     }
+    return original;
+  }
+
+  private String explain(String diagnosed) {
+    String message = diagnosed;
+    for (UnaryOperator<String> explanation : explanations) {
+      message = rewriteSafely(explanation, message);
+    }
+    return message;
+  }
+
+  /** A broken rewriter must not lose the message, or keep the test from ending. */
+  private static String rewriteSafely(UnaryOperator<String> rewriter, String message) {
+    String problem;
+    try {
+      String rewritten = rewriter.apply(message);
+      if (!StringUtils.isBlank(rewritten)) {
+        return rewritten;
+      }
+      problem = "returned no message";
+    } catch (Throwable e) {
+      problem = "threw " + RemoteThrowable.safeToPrint(e);
+    }
+    return message + "\nthe function that explains this failure " + problem;
   }
 
   /** Tells the event log what kind of failure this is, and records it as the last event. */
