@@ -31,7 +31,7 @@ import labkit.workers.Jvm.Cache;
  */
 record BackgroundRecording(ProjectLayout project) {
 
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   /** It is empty until all caches have been delivered. */
   private static final String DONE = "done";

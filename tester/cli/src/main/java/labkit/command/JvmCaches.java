@@ -33,6 +33,7 @@ import labkit.solution.SolutionRejectedException;
 import labkit.workers.Jvm;
 import labkit.workers.Jvm.Cache;
 import labkit.workers.SimulationArchive;
+import org.apache.commons.lang3.function.Failable;
 
 /**
  * Records the caches that make JVMs start faster: the ahead-of-time (AOT) caches (JEP 483) and the
@@ -42,6 +43,7 @@ import labkit.workers.SimulationArchive;
 record JvmCaches(ProjectLayout project) {
 
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * Ways to lower a command's priority, best first. Linux shares the CPU equally among terminals
@@ -103,20 +105,40 @@ record JvmCaches(ProjectLayout project) {
 
   /**
    * If any cache is missing or outdated, records them all in a low-priority process that outlives
-   * this one. An empty {@code AOT=} turns this off.
+   * this one, unless this one is interrupted. An empty {@code AOT=} turns this off.
    */
   void recordInBackground(Variables variables, UserShell shell) {
     try {
       if (!variables.values().getOrDefault("AOT", "yes").isBlank()
           && !areUpToDate()
           && tryLock()
-          && startWithLowPriority(new BackgroundRecording(project).prepare()).isPresent()
+          && startRecorder(new BackgroundRecording(project).prepare())
           && shell.isTerminal()) {
         System.err.println(
             "note: Java now runs in the background for a while, to speed up later commands");
       }
     } catch (IOException _) {
       // Runs just start more slowly.
+    }
+  }
+
+  /** Call this with the recording lock held. Returns whether the recorder has started. */
+  boolean startRecorder(List<String> command) {
+    Optional<Process> recorder = startWithLowPriority(command);
+    try {
+      // Ctrl-C does not reach the recorder's session. A command that ends normally runs no hooks.
+      recorder.ifPresent(it -> Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(it))));
+    } catch (IllegalStateException _) { // the signal has already arrived
+      recorder.ifPresent(this::stop);
+    }
+    return recorder.isPresent();
+  }
+
+  /** A recorder that has lost its lock stops its JVMs, and deletes its temporary files. */
+  private void stop(Process recorder) {
+    if (recorder.isAlive()) {
+      CacheFolder.discard(recordingFolder());
+      Failable.run(() -> recorder.waitFor(STOP_TIMEOUT));
     }
   }
 

@@ -220,7 +220,7 @@ public final class LabCommand {
     }
     ServeCommand.requireNoneOfItsVariables(variables);
     if (targets.size() > 1 || runsAllLabs(targets.getFirst())) {
-      return new MultiTargetRun(project, args, variables).run(targets, labs);
+      return multiTargetRun(runsTests(targets)).run(targets, labs);
     }
     String target = targets.getFirst();
     Optional<Lab> lab = chooser.find(target);
@@ -278,7 +278,7 @@ public final class LabCommand {
               : "explore must be followed by one of these labs: " + String.join(", ", explorable));
     }
     if (targets.size() > 1) {
-      return new MultiTargetRun(project, args, variables).explore(targets, List.of());
+      return multiTargetRun(/* runsTests= */ true).explore(targets, List.of());
     }
     ServeCommand.requireNoneOfItsVariables(variables);
     variables.notes().forEach(System.err::println);
@@ -296,8 +296,7 @@ public final class LabCommand {
   /** Refuses flags and modes that these targets would silently drop. */
   private void requireSettingsApply(
       List<String> targets, boolean minimizesThoroughly, boolean wantsPlayground) {
-    boolean runsTests =
-        targets.stream().anyMatch(it -> chooser.find(it).isPresent() || runsAllLabs(it));
+    boolean runsTests = runsTests(targets);
     boolean runsOneLab = targets.size() == 1 && chooser.find(targets.getFirst()).isPresent();
     if (!args.flags().isEmpty() && !runsTests) {
       throw new UsageException(
@@ -310,6 +309,18 @@ public final class LabCommand {
     if (variables.isOn("WATCH") && !runsOneLab && (runsTests || targets.isEmpty())) {
       throw new UsageException("watch mode takes exactly one lab");
     }
+  }
+
+  private boolean runsTests(List<String> targets) {
+    return targets.stream().anyMatch(it -> chooser.find(it).isPresent() || runsAllLabs(it));
+  }
+
+  /** The caches are recorded from the start, so that the later labs can use them. */
+  private MultiTargetRun multiTargetRun(boolean runsTests) {
+    if (runsTests) {
+      new JvmCaches(project).recordInBackground(variables, shell);
+    }
+    return new MultiTargetRun(project, args, variables);
   }
 
   private void noteIgnored(String reason, Variable... ignored) {

@@ -194,6 +194,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
       throws IOException, InterruptedException {
     List<String> childArguments = assignments();
     childArguments.addAll(overrides); // these come later, so they take precedence
+    childArguments.add("AOT="); // Ctrl-C could not stop the recorder of a child that has ended
     childArguments.add(target);
     childArguments.addAll(args.flags());
     ProcessBuilder builder = new ProcessBuilder(JvmCaches.labCommand(childArguments));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.ProjectLayout;
 import labkit.files.FileTree;
+import labkit.workers.Jvm;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,5 +68,32 @@ class BackgroundRecordingTest {
     assertThatIOException().isThrownBy(() -> record("echo half >target/lab.aot"));
     recording.installIfDone();
     assertThat(root.resolve("target/lab.aot")).doesNotExist();
+  }
+
+  @Test
+  void anInterruptedCommandStopsItsRecorder() throws Exception {
+    List<String> command =
+        Jvm.command(List.of(), System.getProperty("java.class.path"), WatchingCommand.class);
+    command.add(root.toString());
+    Process watching = new ProcessBuilder(command).start();
+    assertThat(watching.inputReader().readLine()).isEqualTo("true");
+    List<ProcessHandle> recorder = watching.children().toList();
+
+    watching.toHandle().destroy();
+    watching.waitFor();
+
+    assertThat(recorder).isNotEmpty().noneMatch(ProcessHandle::isAlive);
+    assertThat(root.resolve("target/recording")).doesNotExist();
+  }
+
+  /** Like watch mode, it starts a recorder and then waits for the user. */
+  static final class WatchingCommand {
+
+    public static void main(String[] arguments) throws IOException {
+      String script = "while [ -d \"$0/target/recording\" ]; do sleep 0.1; done";
+      JvmCaches caches = new JvmCaches(new ProjectLayout(Path.of(arguments[0])));
+      System.out.println(caches.startRecorder(List.of("sh", "-c", script, arguments[0])));
+      System.in.readAllBytes();
+    }
   }
 }
