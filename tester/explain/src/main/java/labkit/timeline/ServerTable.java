@@ -54,9 +54,14 @@ public final class ServerTable {
   public static List<String> of(Timeline timeline) {
     ServerTable table = new ServerTable(timeline);
     boolean hasLogs = table.states.keySet().stream().anyMatch(timeline.states()::hasLog);
-    return hasLogs || table.hasAny(it -> it.isDown() || it.isCutOff())
-        ? table.lines(hasLogs)
-        : List.of();
+    if (!hasLogs && !table.hasAny(it -> it.isDown() || it.isCutOff())) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>(table.lines(hasLogs));
+    if (!timeline.recording().log().gaps().isEmpty()) {
+      lines.add("(early events were dropped, so a role or a remark may be wrong or missing)");
+    }
+    return lines;
   }
 
   private List<String> lines(boolean hasLogs) {

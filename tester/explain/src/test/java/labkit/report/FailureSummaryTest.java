@@ -89,7 +89,8 @@ class FailureSummaryTest {
     Event saved = new Event.Saved(0, 10, 0, false);
     Thread.startVirtualThread(() -> Collections.nCopies(60_000, saved).forEach(script::add)).join();
     assertThat(ServerTable.of(script.timeline()))
-        .anyMatch(line -> line.startsWith("S0      follower") && line.matches(".*- +-"));
+        .anyMatch(line -> line.startsWith("S0      follower") && line.matches(".*- +-"))
+        .anyMatch(line -> line.startsWith("(early events were dropped"));
     assertThat(DroppedEvents.notes(script.recording().log()))
         .singleElement()
         .asString()
