@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import labkit.serve.ClusterFile.Progress;
 import labkit.serve.StateFormat.Contents;
+import org.apache.commons.io.function.IORunnable;
 import org.jspecify.annotations.Nullable;
 import raft.Persister;
 
@@ -44,10 +45,6 @@ final class Disk implements Persister.Sink, Closeable {
   // Both only grow, and are written under the lock.
   private volatile long saves;
   private volatile long syncedSaves;
-
-  private interface Write {
-    void run() throws IOException;
-  }
 
   private Disk(
       StateFile file, byte[] raftState, byte[] snapshot, Consumer<ServeException> onFailure) {
@@ -150,7 +147,7 @@ final class Disk implements Persister.Sink, Closeable {
   }
 
   /** Decides whether the caller writes or waits. Either happens after the lock is released. */
-  private synchronized Write nextStep(long needed) throws IOException {
+  private synchronized IORunnable nextStep(long needed) throws IOException {
     if (failure != null) {
       // After a failed sync, the OS may have dropped the data, so a retry could falsely succeed.
       throw new IOException("an earlier write failed", failure);
@@ -164,12 +161,12 @@ final class Disk implements Persister.Sink, Closeable {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     writeInProgress = done;
     long covered = saves;
-    Write write = takeChanges();
+    IORunnable write = takeChanges();
     return () -> perform(write, covered, done);
   }
 
   // The caller holds the lock.
-  private Write takeChanges() {
+  private IORunnable takeChanges() {
     boolean rewrites = isSnapshotNew || file.isBloated(raftState.size() + snapshot.length);
     int from = rewrites ? 0 : keptLength;
     byte[] bytes = raftState.copyFrom(from);
@@ -179,7 +176,7 @@ final class Disk implements Persister.Sink, Closeable {
     return rewrites ? () -> file.rewrite(bytes, currentSnapshot) : () -> file.append(from, bytes);
   }
 
-  private void perform(Write write, long covered, CompletableFuture<Boolean> done)
+  private void perform(IORunnable write, long covered, CompletableFuture<Boolean> done)
       throws IOException {
     try {
       write.run();

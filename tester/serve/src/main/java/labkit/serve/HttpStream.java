@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import labkit.serve.Deadlines.Deadline;
 import labkit.serve.Response.Refusal;
+import org.apache.commons.io.IOUtils;
 
 /**
  * The requests and responses on one HTTP connection. Every wait for the client has a time limit.
@@ -164,7 +165,7 @@ final class HttpStream {
 
   /** Any thread may call this. */
   void close() {
-    Link.closeQuietly(socket);
+    IOUtils.closeQuietly(socket);
   }
 
   /** Limits the total time of many reads, so that a trickle of bytes cannot extend it. */

@@ -8,6 +8,7 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
+import org.apache.commons.io.IOUtils;
 
 /**
  * A TCP connection between two replicas, which carries one call at a time.
@@ -75,14 +76,6 @@ final class Link implements Closeable {
   /** Closes the connection, which also ends a blocked read or write. */
   @Override
   public void close() {
-    closeQuietly(socket);
-  }
-
-  static void closeQuietly(Socket socket) {
-    try {
-      socket.close();
-    } catch (IOException _) {
-      // The socket is unusable either way.
-    }
+    IOUtils.closeQuietly(socket);
   }
 }

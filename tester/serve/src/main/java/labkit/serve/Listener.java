@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /** A TCP port that serves each connection on a thread of its own. */
@@ -75,6 +76,6 @@ final class Listener implements Closeable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    connections.forEach(Link::closeQuietly);
+    connections.forEach(IOUtils::closeQuietly);
   }
 }
