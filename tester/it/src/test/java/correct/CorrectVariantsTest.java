@@ -29,7 +29,7 @@ class CorrectVariantsTest {
   private static final int LAST_SEED = 3;
 
   static List<CorrectVariant> all() {
-    return CorrectVariants.all();
+    return CorrectVariant.all();
   }
 
   @Test
@@ -43,7 +43,7 @@ class CorrectVariantsTest {
   @MoreOf("SkippedRunsTest.aVariantSkipsOnlyWhatItsDesignPrevents")
   void tortureTestsOf3BNeedNoFastBacktracking() {
     LabSweep sweep =
-        CorrectVariants.withoutFastBacktracking()
+        CorrectVariant.withoutFastBacktracking()
             .run(List.of("torture"), Pattern.compile("3B"), Seeds.through(6));
     assertThat(sweep.runs()).isEqualTo(18);
     assertThat(sweep.failed()).isEmpty();
@@ -54,7 +54,7 @@ class CorrectVariantsTest {
     List<CorrectVariant> unfinished = all().stream().filter(it -> !it.isComplete()).toList();
     List<CorrectVariant> complete = completeVariants().toList();
     return Stream.of(
-            List.of(CorrectVariants.withSlowestBacktracking()),
+            List.of(CorrectVariant.withSlowestBacktracking()),
             Week.current().shareOf(unfinished, unfinished.size()),
             Week.current().shareOf(complete, complete.size()))
         .flatMap(List::stream);

@@ -26,12 +26,12 @@ class DefaultPlanTest {
 
   @Test
   void includesTheFirstFailingSeedOfEveryMutant() throws IOException {
-    CoursePlan plan = CoursePlan.read();
+    Plan plan = MutantTable.coursePlan();
     assertThat(Catalog.mutants())
         .filteredOn(mutant -> mutant.detector().failsWithoutRaceDetection())
         .hasSizeGreaterThan(100)
         .allSatisfy(mutant ->
-            assertThat(plan.gradedSeeds(mutant.detector().test()))
+            assertThat(MutantTable.gradedSeeds(plan, mutant.detector().test()))
                 .as(mutant.title())
                 .isGreaterThanOrEqualTo(mutant.detector().seed()));
   }
@@ -47,7 +47,7 @@ class DefaultPlanTest {
 
   @Test
   void aFailureCostsATenthOfEachPart() throws IOException {
-    assertThat(CoursePlan.read().plan().parts())
+    assertThat(MutantTable.coursePlan().parts())
         .extracting(LabPart::failureMultiplier)
         .containsOnly(FAILURE_MULTIPLIER);
   }
@@ -143,7 +143,7 @@ class DefaultPlanTest {
   // Otherwise a part could earn points even though every test that counts has failed.
   @Test
   void eachPartHasTestsThatAlwaysCountAndNeedThePart() throws IOException {
-    assertThat(CoursePlan.read().plan().parts())
+    assertThat(MutantTable.coursePlan().parts())
         .allSatisfy(part ->
             assertThat(part.tests())
                 .filteredOn(test -> test.after() == null && test.floor() == 0)

@@ -29,7 +29,7 @@ final class VariantTable {
     System.out.println(HEADER);
     List<LabSweep> sweeps =
         options.printRows(
-            options.select(CorrectVariants.all()),
+            options.select(CorrectVariant.all()),
             (it, runner) ->
                 LabSweep.runOn(
                     runner, it.solution(), it.layer().allLabs(), it.testsMatching(tests), seeds),

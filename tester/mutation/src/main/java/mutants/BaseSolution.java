@@ -25,14 +25,10 @@ enum BaseSolution {
   /** The starter code. */
   SKELETON(Path.of("src", "skeleton", "java"));
 
-  private final Path root;
+  final Path root;
 
   BaseSolution(Path root) {
     this.root = root;
-  }
-
-  Path root() {
-    return root;
   }
 
   /** The files that a student would have written, relative to the root. */

@@ -121,7 +121,7 @@ final class CatalogFile {
         yield solution.with(solution.detector().with(LabelRule.parse(label, entry.value)));
       }
       case "file" -> {
-        if (!Files.exists(solution.base().root().resolve(entry.value))) {
+        if (!Files.exists(solution.base().root.resolve(entry.value))) {
           throw new IllegalArgumentException("no such file: " + entry.value);
         }
         yield solution.with(

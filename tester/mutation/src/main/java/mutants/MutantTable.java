@@ -1,13 +1,18 @@
 package mutants;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import labkit.ProjectLayout;
 import labkit.TestName;
 import labkit.engine.Runner;
+import labkit.grader.grades.DefaultPlan;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.TestList;
 import labkit.simulator.rewriting.RewrittenClassCache;
 import labkit.verdict.WorkerSetup.Minimization;
 import mutants.Detector.Label;
@@ -50,7 +55,7 @@ final class MutantTable {
     if (options.tests.isEmpty() && !hasStudentSolutions(options)) {
       searches.forEach(MutantTable::noteStaleSeed);
     }
-    CoursePlan plan = CoursePlan.read();
+    Plan plan = coursePlan();
     options.seedsToCount.ifPresent(seeds ->
         searches.forEach(it -> proposeSeeds(it, seeds, plan).ifPresent(System.out::println)));
     System.out.println(summary(searches));
@@ -66,6 +71,19 @@ final class MutantTable {
         reportMissed(searches, lastSeed),
         reportHidden(searches),
         reportLong(searches));
+  }
+
+  /**
+   * The default plan of all six labs, exactly as courses get it. Mutants are measured against it.
+   */
+  static Plan coursePlan() throws IOException {
+    return DefaultPlan.of(
+        TestList.read(ProjectLayout.CURRENT), List.of("1", "2", "3", "4", "5", "6"));
+  }
+
+  /** How many seeds of a test can cost points; 0 if the test is not graded. */
+  static int gradedSeeds(Plan plan, String test) {
+    return plan.test(test).filter(it -> it.points() > 0).map(Plan.PlannedTest::seeds).orElse(0);
   }
 
   private static boolean isSweep(TableOptions options) {
@@ -124,14 +142,14 @@ final class MutantTable {
   }
 
   /** It is a regression if the seed that catches a mutant is not one that the default plan runs. */
-  static int reportUngraded(List<MutantSearch> searches, CoursePlan plan) {
+  static int reportUngraded(List<MutantSearch> searches, Plan plan) {
     return report(
         "caught only beyond the default plan's seeds",
         searches,
         (search, detector) ->
             detector.failsWithoutRaceDetection()
                 && search.detection().stream()
-                    .anyMatch(it -> it.seed() > plan.gradedSeeds(it.test())));
+                    .anyMatch(it -> it.seed() > gradedSeeds(plan, it.test())));
   }
 
   /** A bug that makes its own test skip most runs would cost no points with few seeds. */
@@ -166,17 +184,17 @@ final class MutantTable {
    * A note if a course's secret seeds could miss a mutant. It never proposes fewer seeds, because
    * the tests must also catch bugs that have no mutant.
    */
-  static Optional<String> proposeSeeds(MutantSearch search, int countedSeeds, CoursePlan plan) {
+  static Optional<String> proposeSeeds(MutantSearch search, int countedSeeds, Plan plan) {
     double rate = (search.failingSeeds().orElse(0) + 0.5) / (countedSeeds + 1); // never 0 or 1
     int needed = (int) Math.ceil(Math.log(1 - DETECTION_PROBABILITY) / Math.log(1 - rate));
     return search
         .detection()
         .filter(_ -> search.mutant().detector().failsWithoutRaceDetection())
         .map(MutantSearch.Detection::test)
-        .filter(test -> !TestName.of(test).isExploration() && needed > plan.gradedSeeds(test))
+        .filter(test -> !TestName.of(test).isExploration() && needed > gradedSeeds(plan, test))
         .map(test ->
             "note: %s needs %d seeds of %s, and the default plan has %d"
-                .formatted(search.mutant(), needed, test, plan.gradedSeeds(test)));
+                .formatted(search.mutant(), needed, test, gradedSeeds(plan, test)));
   }
 
   private static String summary(List<MutantSearch> searches) {

@@ -121,7 +121,7 @@ public record PatchedSolution(
    * @throws IllegalArgumentException if a patch does not apply
    */
   String source(Path file) {
-    String source = Failable.get(() -> Files.readString(base.root().resolve(file)));
+    String source = Failable.get(() -> Files.readString(base.root.resolve(file)));
     for (Patch patch : patches) {
       if (file.equals(Path.of(patch.file()))) {
         source = patch.applyTo(source);

@@ -64,7 +64,7 @@ class TablesTest {
             Optional.empty(),
             new SkipCounts());
 
-    assertThat(MutantTable.reportUngraded(List.of(search), CoursePlan.read()))
+    assertThat(MutantTable.reportUngraded(List.of(search), MutantTable.coursePlan()))
         .isEqualTo(exitStatus);
   }
 
@@ -79,7 +79,7 @@ class TablesTest {
             Optional.of(failingSeeds),
             new SkipCounts());
 
-    Optional<String> proposal = MutantTable.proposeSeeds(search, 20, CoursePlan.read());
+    Optional<String> proposal = MutantTable.proposeSeeds(search, 20, MutantTable.coursePlan());
 
     assertThat(proposal.isEmpty()).isEqualTo(note.isEmpty());
     assertThat(proposal.orElse("")).contains(note);
