@@ -455,7 +455,7 @@ public final class Cluster {
 
   /** A server has flooded the network: fails the test and aborts the calls instead of waiting. */
   private void onFlood(String message) {
-    run.fatal("%s", message);
+    run.fail(new CheckFailedError(message));
     network.cleanup();
   }
 

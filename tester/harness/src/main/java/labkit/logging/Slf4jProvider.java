@@ -46,7 +46,6 @@ public final class Slf4jProvider implements SLF4JServiceProvider {
   public void initialize() {}
 
   private static final class Bridge extends LegacyAbstractLogger {
-    private static final long serialVersionUID = 1;
 
     Bridge(String name) {
       this.name = name;

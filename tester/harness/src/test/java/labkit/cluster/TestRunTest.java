@@ -141,7 +141,8 @@ class TestRunTest {
 
   @Test
   void fatalEndsTheTestEvenIfItsThreadContinues() {
-    Outcome outcome = hangingAfter(() -> TestRun.current().fatal("server %d is wrong", 1));
+    Outcome outcome =
+        hangingAfter(() -> TestRun.current().fail(new CheckFailedError("server 1 is wrong")));
     assertThat(outcome.message()).isEqualTo("server 1 is wrong");
   }
 
@@ -277,7 +278,7 @@ class TestRunTest {
         Outcome.of(() -> {
           Cluster cluster = startOne(() -> {});
           cluster.begin("Test");
-          TestRun.current().fatal("in another thread");
+          TestRun.current().fail(new CheckFailedError("in another thread"));
           cluster.end();
         });
     assertThat(outcome.message()).isEqualTo("in another thread");
@@ -288,8 +289,8 @@ class TestRunTest {
   void onlyTheFirstFailureCounts() {
     Outcome outcome =
         Outcome.of(() -> {
-          TestRun.current().fatal("first");
-          TestRun.current().fatal("second");
+          TestRun.current().fail(new CheckFailedError("first"));
+          TestRun.current().fail(new CheckFailedError("second"));
           throw new AssertionError("third");
         });
     assertThat(outcome.message()).isEqualTo("first");

@@ -7,14 +7,12 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import labkit.files.FileTree;
 import org.apache.commons.io.function.Uncheck;
 import org.apiguardian.api.API;
 
@@ -65,10 +63,7 @@ public record FilesOnDisk(Path folder) implements FileStore {
 
   @Override
   public List<String> names() {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.map(file -> file.getFileName().toString()).sorted().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    List<Path> files = Uncheck.get(() -> FileTree.entries(folder));
+    return files.stream().map(file -> file.getFileName().toString()).sorted().toList();
   }
 }
