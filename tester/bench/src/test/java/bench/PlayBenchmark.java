@@ -13,7 +13,8 @@ import labkit.execution.ScriptRunner;
 import labkit.execution.ScriptRunner.ScriptRun;
 import labkit.script.ScriptFile;
 import labkit.timeline.RunSummary;
-import labkit.viewer.PlaygroundPage;
+import labkit.timeline.Timeline;
+import labkit.viewer.RunFiles;
 
 /** Measures the time from an edit of a playground script until the page's data is written. */
 final class PlayBenchmark {
@@ -52,7 +53,7 @@ final class PlayBenchmark {
       long begin = cpuNanos();
       long wallBegin = System.nanoTime();
       ScriptRun run = raft.run(new ScriptFile("bench", script + "crash S" + round % 3 + "\n"));
-      PlaygroundPage.writeData(run.recording(), PASSED, data);
+      new RunFiles(Timeline.of(run.recording()), PASSED).writePlaygroundData(data);
       wallTimes.add((System.nanoTime() - wallBegin) / 1e6);
       times.add((cpuNanos() - begin) / 1e6);
     }

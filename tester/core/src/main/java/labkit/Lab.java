@@ -2,7 +2,6 @@ package labkit;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -10,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * A lab, as defined by one line of {@code build/labs}.
@@ -56,11 +56,7 @@ public record Lab(
 
   /** The packages of all labs, in the order of the labs. */
   public static Set<String> allPackages(ProjectLayout project) {
-    try {
-      return packagesOf(all(project));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return packagesOf(Uncheck.get(() -> all(project)));
   }
 
   public static Set<String> packagesOf(Collection<Lab> labs) {

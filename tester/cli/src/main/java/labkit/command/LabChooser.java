@@ -5,11 +5,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Lab;
-import labkit.ProjectLayout;
 import labkit.UsageException;
 
 /** Chooses the lab that a target names, and the test class that the variables ask for. */
-record LabChooser(ProjectLayout project, List<Lab> labs, Variables variables) {
+record LabChooser(List<Lab> labs, Variables variables) {
 
   private static final String DEFAULT_PLAYGROUND_LAB = "raft1";
 

@@ -16,7 +16,6 @@ import static labkit.runner.Variable.WATCH;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +31,7 @@ import labkit.Lab;
 import labkit.LabList;
 import labkit.ProjectLayout;
 import labkit.UsageException;
+import labkit.files.FileTree;
 import labkit.runner.Variable;
 import labkit.simulator.rewriting.RewrittenClassCache;
 import labkit.solution.SolutionBuild;
@@ -103,7 +103,7 @@ public final class LabCommand {
     args = userFolder == null ? parsed : new PathResolver(Path.of(userFolder)).resolve(parsed);
     variables = Variables.of(args.variables(), environment);
     labs = Lab.all(project);
-    chooser = new LabChooser(project, labs, variables);
+    chooser = new LabChooser(labs, variables);
   }
 
   public static void main(String[] arguments) throws InterruptedException {
@@ -141,7 +141,7 @@ public final class LabCommand {
     }
   }
 
-  private static void requireProject(ProjectLayout project) throws IOException {
+  private static void requireProject(ProjectLayout project) {
     if (!Files.exists(project.labList())) {
       throw new UsageException(
           "Cannot find build/labs. Run this command from the lab folder, which contains"
@@ -157,19 +157,14 @@ public final class LabCommand {
    * After a {@code sudo make}, the target folder or its subfolders can belong to another user.
    * Grading can do without its own.
    */
-  private static boolean isWritable(ProjectLayout project) throws IOException {
-    Path target = project.target();
+  private static boolean isWritable(ProjectLayout project) {
     try {
-      Files.createDirectories(target);
-    } catch (IOException _) {
-      return false;
-    }
-    try (Stream<Path> entries = Files.list(target)) {
+      Path target = Files.createDirectories(project.target());
       return Files.isWritable(target)
-          && entries
+          && FileTree.entries(target).stream()
               .filter(it -> Files.isDirectory(it) && !it.equals(project.graderTarget()))
               .allMatch(Files::isWritable);
-    } catch (AccessDeniedException _) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -237,8 +232,7 @@ public final class LabCommand {
     variables.notes().forEach(System.err::println);
     noteIgnored(
         "in the playground", SEED, SEEDS, PROCESS, DEBUG, RACE, FAULTS, ONLY, WATCH, FIELD, STOP);
-    new Playground(new LabRun(chooser.forScripts(lab), variables, args.flags(), shell, false))
-        .run();
+    new Playground(labRun(chooser.forScripts(lab), List.of())).run();
   }
 
   private int runLab(Lab lab, boolean minimizesThoroughly)
@@ -256,12 +250,8 @@ public final class LabCommand {
     }
     notes.forEach(System.err::println);
     LabRun run =
-        new LabRun(
-            chooser.withRequestedTestClass(lab),
-            variables,
-            args.flags(),
-            shell,
-            minimizesThoroughly);
+        labRun(
+            chooser.withRequestedTestClass(lab), minimizesThoroughly ? List.of("-why") : List.of());
     if (variables.isOn("WATCH")) {
       new Watch(run, notes).run(); // never returns
     }
@@ -283,14 +273,13 @@ public final class LabCommand {
     ServeCommand.requireNoneOfItsVariables(variables);
     variables.notes().forEach(System.err::println);
     noteIgnored("on explore", WATCH, HISTORY, SOME_SEEDS);
-    List<String> flags = Stream.concat(Stream.of("-explore"), args.flags().stream()).toList();
-    return new LabRun(
-            chooser.forScripts(chooser.find(targets.getFirst()).orElseThrow()),
-            variables,
-            flags,
-            shell,
-            false)
-        .run();
+    Lab lab = chooser.find(targets.getFirst()).orElseThrow();
+    return labRun(chooser.forScripts(lab), List.of("-explore")).run();
+  }
+
+  private LabRun labRun(Lab lab, List<String> modeFlags) {
+    List<String> flags = Stream.concat(modeFlags.stream(), args.flags().stream()).toList();
+    return new LabRun(lab, variables, flags, shell);
   }
 
   /** Refuses flags and modes that these targets would silently drop. */
@@ -346,8 +335,7 @@ public final class LabCommand {
     for (String name : names) {
       Lab lab = chooser.find(name).orElseThrow(() -> new UsageException("Unknown lab " + name));
       System.out.println(
-          new LabRun(chooser.withRequestedTestClass(lab), variables, List.of(), shell, false)
-              .compiledClassPath());
+          labRun(chooser.withRequestedTestClass(lab), List.of()).compiledClassPath());
     }
     return 0;
   }

@@ -34,15 +34,8 @@ import org.apache.commons.lang3.math.NumberUtils;
  *
  * @param variables the command's NAME=value settings, such as SEED=3
  * @param flags the runner's flags, in the style of {@code go test}
- * @param minimizesThoroughly whether to search hard for the fewest injected faults that cause a
- *     failure, as {@code make why} does
  */
-record LabRun(
-    Lab lab,
-    Variables variables,
-    List<String> flags,
-    UserShell shell,
-    boolean minimizesThoroughly) {
+record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell) {
 
   /** The variable that names a folder of input files to run the solution on. */
   static final String FOLDER_VARIABLE = "FOLDER";
@@ -70,17 +63,10 @@ record LabRun(
       workerOptions.add(
           "-D%s=-XX:TieredStopAtLevel=4 -Xmx1g".formatted(NodeCommand.EXTRA_FLAGS_PROPERTY));
     }
-    Launch launch =
-        new Launch(
-            lab.project(),
-            shell.program(),
-            classPath(build),
-            shell.isTerminal(),
-            /* isRealTimeOnly= */ folder.isPresent(),
-            serversAreProcesses ? port : 0,
-            workerOptions,
-            Machine.LOCAL);
-    Flags parsed = parseFlags(values, launch);
+    Flags parsed =
+        parseFlags(
+            values,
+            launch(build, shell.isTerminal(), serversAreProcesses ? port : 0, workerOptions));
     parsed.ignoredSettings().forEach(System.err::println);
     parsed.debuggerInstructions().ifPresent(System.err::println);
     return Main.run(
@@ -128,11 +114,21 @@ record LabRun(
     if (!variables.replayPrefix().isEmpty()) {
       arguments.addAll(List.of("-target-variables", variables.replayPrefix()));
     }
-    if (minimizesThoroughly) {
-      arguments.add("-why");
-    }
     arguments.addAll(flags);
     return Flags.parse(values, arguments, launch);
+  }
+
+  private Launch launch(
+      SolutionBuild build, boolean isTerminal, int debugPort, List<String> workerOptions) {
+    return new Launch(
+        lab.project(),
+        shell.program(),
+        classPath(build),
+        isTerminal,
+        /* isRealTimeOnly= */ folder().isPresent(),
+        debugPort,
+        workerOptions,
+        Machine.LOCAL);
   }
 
   /** The flags for watch mode and the playground, which always simulate and choose their seeds. */
@@ -141,17 +137,7 @@ record LabRun(
     values.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS", "FIELD", "STOP", "COVER"));
     values.put("SIM", "1");
     Flags parsed =
-        parseFlags(
-            values,
-            new Launch(
-                lab.project(),
-                shell.program(),
-                classPath(build),
-                /* isTerminal= */ false,
-                /* isRealTimeOnly= */ folder().isPresent(),
-                /* debugPort= */ 0,
-                /* workerOptions= */ List.of(),
-                Machine.LOCAL));
+        parseFlags(values, launch(build, /* isTerminal= */ false, /* debugPort= */ 0, List.of()));
     if (!parsed.isSimulated()) {
       throw new UsageException("watch mode and the playground always simulate; remove -sim=false");
     }

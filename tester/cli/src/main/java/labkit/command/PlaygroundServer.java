@@ -24,7 +24,7 @@ import labkit.command.CurrentSolution.VersionedResult;
 import labkit.command.ScriptFolder.SaveResult;
 import labkit.runner.ScriptPlayer;
 import labkit.script.ScriptFile;
-import labkit.viewer.PlaygroundPage;
+import labkit.viewer.PageWriter;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.function.FailableFunction;
 
@@ -106,7 +106,7 @@ final class PlaygroundServer implements AutoCloseable {
   /** {@code name} is the part of the path after the secret. */
   private Reply route(String name, HttpExchange request) throws IOException, InterruptedException {
     return switch (name) {
-      case "" -> new Reply(HTTP_OK, "text/html", PlaygroundPage.html(resource("play.html")));
+      case "" -> new Reply(HTTP_OK, "text/html", PageWriter.servedHtml(resource("play.html")));
       case "play.css" -> new Reply(HTTP_OK, "text/css", resource(name));
       case "play.js",
           "edit.js",

@@ -1,14 +1,11 @@
 package labkit.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +22,14 @@ import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Strings;
 import org.jspecify.annotations.Nullable;
 
-/** A lab's scripts (fault scenarios), which the {@link Playground} lists and saves. Thread-safe. */
-final class ScriptFolder {
+/**
+ * A lab's scripts (fault scenarios), which the {@link Playground} lists and saves. Thread-safe.
+ *
+ * @param folder need not exist yet
+ * @param program how the user invokes the kit, such as make
+ */
+record ScriptFolder(
+    String lab, Path folder, String program, Optional<InitialScript> initialScript) {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,60}");
 
@@ -34,21 +37,8 @@ final class ScriptFolder {
   private static final Pattern WINDOWS_DEVICE =
       Pattern.compile("(?i)con|prn|aux|nul|(com|lpt)[0-9]");
 
-  private final String lab;
-  private final String program; // how the user invokes the kit, such as make
-  private final Path folder;
-  private final Optional<InitialScript> initialScript;
-
   /** The script with which the playground opens. Its file may be in any folder. */
   record InitialScript(String text, Optional<Path> file) {}
-
-  /** The folder need not exist yet. */
-  ScriptFolder(String lab, Path folder, String program, Optional<InitialScript> initialScript) {
-    this.lab = lab;
-    this.program = program;
-    this.folder = folder;
-    this.initialScript = initialScript;
-  }
 
   /**
    * What the playground offers for a lab.
@@ -194,6 +184,6 @@ final class ScriptFolder {
   }
 
   private static String revisionOf(String text) {
-    return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(UTF_8)));
+    return new Sha256().add(text).hex();
   }
 }

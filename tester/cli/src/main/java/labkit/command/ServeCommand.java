@@ -83,7 +83,7 @@ record ServeCommand(LabChooser chooser, Variables variables, UserShell shell) {
     }
     try {
       Launcher launcher = new Launcher(layout, replicas);
-      String classPath = new LabRun(lab, variables, List.of(), shell, false).compiledClassPath();
+      String classPath = new LabRun(lab, variables, List.of(), shell).compiledClassPath();
       return launcher.run(classPath, variables.get("TRACE").orElse(""), this::restartCommand);
     } catch (ServeException e) {
       throw new UsageException(String.valueOf(e.getMessage()));

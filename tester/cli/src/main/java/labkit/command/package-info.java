@@ -7,7 +7,7 @@
  *
  * <p>{@link labkit.command.PlaygroundServer} serves the playground, whose files are in {@code
  * page/}. Each click there adds a line to a script, the whole script reruns on the {@link
- * labkit.command.CurrentSolution}, and {@link labkit.viewer.PlaygroundPage} draws the result.
+ * labkit.command.CurrentSolution}, and {@link labkit.viewer.PageWriter} draws the result.
  */
 @NullMarked
 package labkit.command;

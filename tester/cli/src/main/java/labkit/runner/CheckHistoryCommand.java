@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import labkit.checker.CheckResult;
@@ -13,6 +15,10 @@ import labkit.checker.KvInput;
 import labkit.checker.KvOutput;
 import labkit.checker.Operation;
 import labkit.checker.OverlappingCalls;
+import labkit.cluster.KvHistoryRecorder;
+import labkit.events.Event;
+import labkit.viewer.HistoryPage;
+import labkit.viewer.RunFiles;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -27,6 +33,10 @@ public record CheckHistoryCommand(PrintStream out, PrintStream err) {
   private static final int EXIT_NOT_LINEARIZABLE = 1;
   private static final int EXIT_CANNOT_CHECK = 2;
   private static final int MAX_ERROR_LENGTH = 400;
+
+  private static final int MAX_NAME_LENGTH = 80;
+
+  private record Stamped(long stamp, double seconds, Event event) {}
 
   public static int run(String fileName) {
     Locale.setDefault(Locale.US);
@@ -81,8 +91,7 @@ public record CheckHistoryCommand(PrintStream out, PrintStream err) {
   private void draw(
       Path file, List<Operation<KvInput, KvOutput>> history, CheckResult.Illegal illegal) {
     try {
-      out.println(
-          "info: wrote history visualization to " + ProofPicture.write(file, history, illegal));
+      out.println("info: wrote history visualization to " + writePage(file, history, illegal));
     } catch (IOException | RuntimeException e) {
       err.println("note: could not write the history visualization: " + e);
     }
@@ -92,5 +101,47 @@ public record CheckHistoryCommand(PrintStream out, PrintStream err) {
     String line = problem.replaceAll("\\p{Cc}", "?");
     err.println(StringUtils.abbreviate(line, MAX_ERROR_LENGTH));
     return EXIT_CANNOT_CHECK;
+  }
+
+  /** Draws the operations of the proof. Returns the page, which is named after the file. */
+  private static Path writePage(
+      Path historyFile, List<Operation<KvInput, KvOutput>> history, CheckResult.Illegal illegal)
+      throws IOException {
+    List<Stamped> events = new ArrayList<>();
+    for (Operation<KvInput, KvOutput> operation : history) {
+      if (illegal.operations().contains(operation.id())) {
+        addEvents(operation, events);
+      }
+    }
+    // Operations with equal stamps overlap, so calls come first.
+    events.sort(
+        Comparator.comparingLong(Stamped::stamp)
+            .thenComparing(it -> it.event instanceof Event.Returned));
+    HistoryPage page = new HistoryPage();
+    events.forEach(it -> page.add(it.seconds, it.event));
+
+    String name = String.valueOf(historyFile.getFileName());
+    String plainName = name.replaceFirst("\\.jsonl$", "").replaceAll("[^A-Za-z0-9_-]", "_");
+    Path file =
+        RunFiles.FOLDER.resolve(StringUtils.left(plainName, MAX_NAME_LENGTH) + "-proof.html");
+    page.write(
+        file,
+        name,
+        new Event.NotLinearizable(
+            illegal.form(), illegal.explanation(), illegal.argument(), illegal.operations()));
+    return file;
+  }
+
+  private static void addEvents(Operation<KvInput, KvOutput> operation, List<Stamped> events) {
+    KvInput input = operation.input();
+    Event call =
+        new Event.Called(operation.client(), operation.id(), KvHistoryRecorder.requestOf(input));
+    events.add(new Stamped(operation.call(), operation.callSeconds(), call));
+    operation
+        .returned()
+        .ifPresent(end -> {
+          Event result = KvHistoryRecorder.returnEvent(operation.id(), end.output());
+          events.add(new Stamped(end.stamp(), end.seconds(), result));
+        });
   }
 }

@@ -1,7 +1,6 @@
 package labkit.runner;
 
 import java.io.IOException;
-import java.io.Serial;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,8 +54,6 @@ public final class EditorExtension implements BeforeAllCallback, InvocationInter
 
   /** A failure whose report has been printed. */
   static final class ReportedFailure extends AssertionError {
-
-    @Serial private static final long serialVersionUID = 1;
 
     ReportedFailure(String message) {
       super(message);

@@ -19,7 +19,6 @@ import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.script.Syntax;
 import labkit.verdict.WorkerSetup;
-import labkit.viewer.PlaygroundPage;
 import labkit.workers.Jvm;
 import labkit.workers.Worker;
 import org.apache.commons.io.IOUtils;
@@ -42,7 +41,7 @@ public final class ScriptPlayer implements AutoCloseable {
    *
    * @param failureLines why the script failed or could not run; empty if it passed
    * @param printed the first lines of the solution's output
-   * @param timelineJson the timeline's JSON, for {@link PlaygroundPage}; empty if there is none
+   * @param timelineJson the timeline's JSON, for the playground's page; empty if there is none
    */
   public record Result(List<String> failureLines, List<String> printed, String timelineJson) {
 

@@ -45,7 +45,7 @@ final class SimulationFlags {
   @Option(
       names = "-only",
       paramLabel = "none|KIND,...|CHOICE,...",
-      converter = FlagConverters.InjectionsConverter.class)
+      converter = FlagParser.InjectionsConverter.class)
   String allowedInjections = "";
 
   /**

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * Settings given as {@code NAME=value} on the command line or in the environment, each with its
  * equivalent flag, if any. docs/students/command-line.md describes them.
  */
-@SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
 public enum Variable {
   SOLUTION(null, Trait.PATHS, Trait.IN_REPLAY_COMMAND),
   RAFT(null, Trait.PATHS, Trait.IN_REPLAY_COMMAND),

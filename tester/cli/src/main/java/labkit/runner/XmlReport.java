@@ -2,8 +2,6 @@ package labkit.runner;
 
 import static java.util.stream.Collectors.joining;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -18,6 +16,7 @@ import labkit.execution.Failure;
 import labkit.files.AtomicFile;
 import labkit.runner.RunList.Run;
 import labkit.verdict.TaskResult;
+import org.apache.commons.io.function.Uncheck;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.SystemUtils;
 import org.apache.commons.text.StringEscapeUtils;
@@ -95,11 +94,7 @@ final class XmlReport {
 
   private void write() {
     Path file = seed == firstSeed ? firstFile : numbered(firstFile, seed - firstSeed + 1);
-    try {
-      AtomicFile.write(file, toXml());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() -> AtomicFile.write(file, toXml()));
   }
 
   private String toXml() {

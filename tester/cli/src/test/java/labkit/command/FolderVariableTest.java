@@ -25,7 +25,7 @@ class FolderVariableTest {
             .findFirst()
             .orElseThrow();
     Variables variables = Variables.of(Map.of("FOLDER", folder), Map.of());
-    return new LabRun(lab, variables, List.of(), UserShell.of(Map.of()), false).folder();
+    return new LabRun(lab, variables, List.of(), UserShell.of(Map.of())).folder();
   }
 
   private static Map<String, String> resolvedIn(Path from, String word) {

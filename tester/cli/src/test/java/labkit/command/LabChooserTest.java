@@ -57,7 +57,7 @@ class LabChooserTest {
 
   private static LabChooser chooserOf(String... names) throws IOException {
     List<Lab> labs = allLabs().stream().filter(it -> List.of(names).contains(it.name())).toList();
-    return new LabChooser(ProjectLayout.CURRENT, labs, NO_VARIABLES);
+    return new LabChooser(labs, NO_VARIABLES);
   }
 
   private ProjectLayout handoutWithGivenRaft() throws IOException {

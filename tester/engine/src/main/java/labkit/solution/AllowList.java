@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.ProjectLayout;
 import labkit.TextFile;
+import labkit.UsageException;
 
 /** The classes and members that a solution may use, read from {@code build/allowed}. */
 public final class AllowList {
@@ -34,7 +35,7 @@ public final class AllowList {
     for (String line : lines) {
       String entry = line.replaceFirst("#.*", "").strip();
       if (!entry.isEmpty() && !allowList.tryAddEntry(List.of(entry.split("\\s+")))) {
-        throw new IllegalArgumentException("build/allowed: cannot parse this line: " + entry);
+        throw new UsageException("build/allowed: cannot parse this line: " + entry);
       }
     }
     return allowList;
@@ -54,7 +55,7 @@ public final class AllowList {
     Members members = new Members(mode, words.stream().skip(2).collect(Collectors.toSet()));
     Members previous = classes.putIfAbsent(name, members);
     if (previous != null && !previous.equals(members)) {
-      throw new IllegalArgumentException("build/allowed: conflicting entries for " + name);
+      throw new UsageException("build/allowed: conflicting entries for " + name);
     }
     return Set.of("only", "except").contains(mode);
   }

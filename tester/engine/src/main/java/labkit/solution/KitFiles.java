@@ -248,10 +248,6 @@ public final class KitFiles {
     }
   }
 
-  static boolean haveSameLines(String one, String other) {
-    return one.lines().toList().equals(other.lines().toList());
-  }
-
   private static boolean haveSameCode(String one, String other) {
     return one.equals(other) || SourceFingerprint.of(one).equals(SourceFingerprint.of(other));
   }
@@ -268,11 +264,9 @@ public final class KitFiles {
    * released one. Comments and formatting do not count.
    */
   public static boolean isEditedContract(Path file, String text) {
-    return isExistingContract(file) && isEdited(file, text);
-  }
-
-  private static boolean isExistingContract(Path file) {
-    return isContract(file) && Files.exists(KitJar.HOME.mainSources().resolve(file));
+    return isContract(file)
+        && Files.exists(KitJar.HOME.mainSources().resolve(file))
+        && isEdited(file, text);
   }
 
   /**

@@ -81,8 +81,8 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     return folder == null ? "" : folder.toString().replace(File.separatorChar, '.');
   }
 
-  private static String text(Path file) {
-    return SourceText.of(file).text();
+  private static List<String> linesOf(Path file) {
+    return SourceText.of(file).text().lines().toList();
   }
 
   /**
@@ -157,7 +157,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
           }
         } else if (isNeeded.test(file)) {
           Path other = files.putIfAbsent(file, location);
-          if (other != null && !KitFiles.haveSameLines(text(location), text(other))) {
+          if (other != null && !linesOf(location).equals(linesOf(other))) {
             rejections.add(
                 "%s is not allowed: it conflicts with a different %s at %s"
                     .formatted(SourceFolder.quoteIfUnsafe(folder, file), file, other));

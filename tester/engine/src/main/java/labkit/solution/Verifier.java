@@ -162,7 +162,7 @@ public final class Verifier {
   }
 
   /** A class's source path, built from its package and the file name that javac recorded. */
-  static String fileOf(ClassModel model) {
+  public static String fileOf(ClassModel model) {
     String name = model.thisClass().asInternalName();
     String folder = name.substring(0, name.lastIndexOf('/') + 1);
     return model

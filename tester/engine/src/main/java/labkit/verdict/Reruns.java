@@ -13,7 +13,7 @@ import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 
 /** Silently repeats a task's simulation. A rerun fails by the same criteria as the first run. */
-public final class Reruns {
+public record Reruns(SimulatedTestExecutor executor, WorkerSetup setup, Task task, Judge judge) {
 
   /** One rerun, and what it threw. */
   public record Attempt(
@@ -22,18 +22,6 @@ public final class Reruns {
     public Optional<Failure> failure() {
       return thrown.map(evidence::describeFailure);
     }
-  }
-
-  private final SimulatedTestExecutor executor;
-  private final WorkerSetup setup;
-  private final Task task;
-  private final Judge judge;
-
-  Reruns(SimulatedTestExecutor executor, WorkerSetup setup, Task task, Judge judge) {
-    this.executor = executor;
-    this.setup = setup;
-    this.task = task;
-    this.judge = judge;
   }
 
   /** The options of the first run. */

@@ -43,6 +43,16 @@ public record WorkerSetup(
     scripts = List.copyOf(scripts);
   }
 
+  /** For simulating a class's own tests. */
+  public WorkerSetup(
+      String testClass,
+      @Nullable MonitorMode monitorMode,
+      Tracing tracing,
+      WantedFiles files,
+      SimulationSetup simulation) {
+    this(testClass, monitorMode, tracing, Set.of(), files, ProcessMode.NONE, simulation, List.of());
+  }
+
   /** What to do when a monitor reports an invariant violation. */
   public enum MonitorMode {
     /** A violation does not fail a test, but may explain why it failed. */
@@ -142,14 +152,7 @@ public record WorkerSetup(
   public static WorkerSetup forSweep(
       String testClass, SimulationSetup simulation, Tracing tracing) {
     return new WorkerSetup(
-        testClass,
-        /* monitorMode= */ null,
-        tracing,
-        Set.of(),
-        WantedFiles.NO_FILES,
-        ProcessMode.NONE,
-        simulation,
-        List.of());
+        testClass, /* monitorMode= */ null, tracing, WantedFiles.NO_FILES, simulation);
   }
 
   public Optional<FieldQuery> fields() {
@@ -209,14 +212,7 @@ public record WorkerSetup(
   /** For simulating a test that has failed, with a full report. */
   public WorkerSetup forDiagnosis(Duration hangTimeout, Tracing diagnosis, WantedFiles files) {
     return new WorkerSetup(
-        testClass,
-        monitorMode,
-        diagnosis,
-        Set.of(),
-        files,
-        ProcessMode.NONE,
-        SimulationSetup.defaults(hangTimeout),
-        List.of());
+        testClass, monitorMode, diagnosis, files, SimulationSetup.defaults(hangTimeout));
   }
 
   /** For a student's own test that cannot be simulated. */

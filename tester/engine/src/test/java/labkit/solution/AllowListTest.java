@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
+import labkit.UsageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,7 +68,7 @@ class AllowListTest {
     assertThat(AllowList.parse(List.of("a.B", "a.C only f g", "a.B", "a.C only g f")).allows("a.C"))
         .isTrue();
     assertThatThrownBy(() -> AllowList.parse(List.of("a.B", "a.B only f")))
-        .isInstanceOf(IllegalArgumentException.class)
+        .isInstanceOf(UsageException.class)
         .hasMessageEndingWith(" a.B");
   }
 
@@ -75,7 +76,7 @@ class AllowListTest {
   @ValueSource(strings = {"a.* only f", "a.B without f"})
   void rejectsMalformedLine(String line) {
     assertThatThrownBy(() -> AllowList.parse(List.of(line)))
-        .isInstanceOf(IllegalArgumentException.class)
+        .isInstanceOf(UsageException.class)
         .hasMessageEndingWith(": " + line);
   }
 }

@@ -3,7 +3,6 @@ package labkit.explain;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import labkit.events.RecordedRun;
@@ -17,7 +16,6 @@ import labkit.timeline.SimilarRun;
 import labkit.timeline.Timeline;
 import labkit.verdict.WantedFiles;
 import labkit.verdict.WantedFiles.TimelinePolicy;
-import labkit.viewer.PlaygroundPage;
 import labkit.viewer.RunFiles;
 
 /**
@@ -66,13 +64,12 @@ public final class FailureArtifacts {
       return List.of();
     }
     try {
-      if (wanted.timelinePolicy() == TimelinePolicy.PLAYGROUND_JSON) {
-        PlaygroundPage.writeData(
-            recording.get(), summary, Path.of(Objects.requireNonNull(wanted.timelineFile())));
-        return List.of();
-      }
       Optional<Path> file = Optional.ofNullable(wanted.timelineFile()).map(Path::of);
       Timeline timeline = Timeline.of(recording.get());
+      if (wanted.timelinePolicy() == TimelinePolicy.PLAYGROUND_JSON) {
+        new RunFiles(timeline, summary).writePlaygroundData(file.orElseThrow());
+        return List.of();
+      }
       Report details =
           hasFailed ? evidence(() -> new FailureSummary(timeline).full()) : Report.EMPTY;
       RunFiles files = new RunFiles(timeline, summary.plus(details));

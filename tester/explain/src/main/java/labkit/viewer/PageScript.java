@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * Links the page's ES modules into one inline script, so that a saved timeline loads nothing and
@@ -20,27 +21,23 @@ import java.util.regex.Pattern;
  */
 final class PageScript {
 
-  /** Returns a module's source. */
-  interface Loader {
-    String load(String name) throws IOException;
-  }
-
   private static final Pattern IMPORT =
       Pattern.compile("(?m)^import \\{(?![^}]*\\bas\\b)[^}]*} from '(\\.[\\w./-]+\\.js)';\n");
   private static final Pattern DECLARATION =
       Pattern.compile("(?m)^(?:export )?((?:const|let|class|(?:async )?function\\*?) ([\\w$]+))");
   private static final Pattern MODULE_SYNTAX = Pattern.compile("(?m)^(import|export)\\b.*");
 
-  private final Loader loader;
+  private final IOFunction<String, String> loader;
   private final Set<String> visited = new HashSet<>();
   private final Map<String, String> modulesByName = new HashMap<>();
   private final StringBuilder script = new StringBuilder("(() => {\n'use strict';\n\n");
 
-  private PageScript(Loader loader) {
+  private PageScript(IOFunction<String, String> loader) {
     this.loader = loader;
   }
 
-  static String link(String mainModule, Loader loader) throws IOException {
+  /** The loader returns a module's source. */
+  static String link(String mainModule, IOFunction<String, String> loader) throws IOException {
     PageScript linker = new PageScript(loader);
     linker.add(mainModule);
     return linker.script.append("})();\n").toString();
@@ -50,7 +47,7 @@ final class PageScript {
     if (!visited.add(module)) {
       return;
     }
-    String source = loader.load(module);
+    String source = loader.apply(module);
     for (MatchResult imported : IMPORT.matcher(source).results().toList()) {
       add(URI.create(module).resolve(imported.group(1)).getPath());
     }

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 import labkit.ProjectLayout;
 import labkit.Resources;
@@ -28,9 +29,7 @@ import labkit.files.Sha256;
  * content security policy allows no network access, and no inline script or style but the page's
  * own.
  */
-final class PageWriter {
-
-  private static final String RESOURCE_FOLDER = "labkit/viewer/";
+public final class PageWriter {
 
   private static final List<String> STYLES =
       List.of(
@@ -97,18 +96,14 @@ final class PageWriter {
   }
 
   /** A page that gets its runs from the server that it came from. */
-  static String servedHtml(String extraHtml) throws IOException {
+  public static String servedHtml(String extraHtml) throws IOException {
     return html(/* data= */ "", /* codeId= */ "", "'self'", extraHtml);
   }
 
   /** {@code origin} is an extra source for the security policy to allow; empty for none. */
   private static String html(String data, String codeId, String origin, String extraHtml)
       throws IOException {
-    StringBuilder styles = new StringBuilder();
-    for (String name : STYLES) {
-      styles.append(resource(name));
-    }
-    String style = styles.toString();
+    String style = STYLES.stream().map(PageWriter::resource).collect(Collectors.joining());
     String script = highlighter() + PageScript.link(MAIN_MODULE, name -> resource("page/" + name));
     // Browsers differ on whether one local file is 'self' to another.
     String scripts = codeId.isEmpty() ? origin : "'self' file:";
@@ -131,7 +126,7 @@ final class PageWriter {
   }
 
   /** Prism and its license, which the build has unpacked; see this module's pom.xml. */
-  private static String highlighter() throws IOException {
+  private static String highlighter() {
     StringBuilder script =
         new StringBuilder("/* Prism, prismjs.com\n" + resource("prism/LICENSE") + "*/\n");
     for (String part : List.of("core", "clike", "java")) {
@@ -140,12 +135,9 @@ final class PageWriter {
     return script.toString();
   }
 
-  private static String resource(String name) throws IOException {
-    String text =
-        Resources.text(RESOURCE_FOLDER + name)
-            .orElseThrow(() -> new IOException("the kit is missing /" + RESOURCE_FOLDER + name));
+  private static String resource(String name) {
     // Normalize line endings as the browser does, so that the security policy's hashes match.
-    return text.replace("\r\n", "\n");
+    return Resources.text(PageWriter.class, name).replace("\r\n", "\n");
   }
 
   private static String compress(String data) throws IOException {

@@ -31,6 +31,11 @@ public record RunFiles(Timeline timeline, RunSummary summary) {
     PageWriter.write(file, PageBuilder.build(timeline, summary), code());
   }
 
+  /** Writes the JSON that the playground's JavaScript function {@code page.load} takes. */
+  public void writePlaygroundData(Path file) throws IOException {
+    Files.writeString(file, PageBuilder.build(timeline, summary).toJson());
+  }
+
   private Optional<PageData.Code> code() {
     return PageData.Code.of(timeline.recording(), summary.report());
   }

@@ -16,7 +16,6 @@ final class Budget {
   static final int MAX_VALUES = 1_000_000;
 
   static final class ExceededException extends RuntimeException {
-    private static final long serialVersionUID = 1;
 
     ExceededException(String reason) {
       super(reason);

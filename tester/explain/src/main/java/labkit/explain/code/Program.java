@@ -222,19 +222,18 @@ final class Program {
             variable(
                 field.parent().orElseThrow().thisClass().asInternalName(),
                 name,
-                isFinal(field) ? Variable.Kind.FINAL_FIELD : Variable.Kind.FIELD,
-                field.fieldType().equalsString("Z")));
+                isFinal(field) ? Variable.Kind.FINAL_FIELD : Variable.Kind.FIELD));
   }
 
   private static boolean isFinal(FieldModel field) {
     return field.flags().has(AccessFlag.FINAL);
   }
 
-  private Variable variable(String owner, String name, Variable.Kind kind, boolean isBoolean) {
+  private Variable variable(String owner, String name, Variable.Kind kind) {
     return variablesByName.computeIfAbsent(
         owner + "." + name,
         _ -> {
-          variables.add(new Variable(variables.size(), owner, name, kind, isBoolean));
+          variables.add(new Variable(variables.size(), owner, name, kind));
           return variables.getLast();
         });
   }
@@ -258,6 +257,6 @@ final class Program {
   }
 
   private Variable typeVariable(String type, Variable.Kind kind) {
-    return variable(type, type.substring(type.lastIndexOf('/') + 1), kind, false);
+    return variable(type, type.substring(type.lastIndexOf('/') + 1), kind);
   }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner the internal name of that type, or of the class that declares the field
  * @param name a field's name, or a type's simple name
  */
-record Variable(int number, String owner, String name, Kind kind, boolean isBoolean) {
+record Variable(int number, String owner, String name, Kind kind) {
 
   enum Kind {
     FIELD,

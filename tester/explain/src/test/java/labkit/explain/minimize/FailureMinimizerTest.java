@@ -233,7 +233,7 @@ class FailureMinimizerTest {
     StringBuilder text = new StringBuilder();
     for (ChoiceKind kind : ChoiceKind.values()) {
       Injection choice = new Injection(1, kind, 110, 1_500_000_000, "S1", "", "");
-      text.append("%s: %s\n".formatted(kind, InjectionText.describe(choice, name -> name)));
+      text.append("%s: %s\n".formatted(kind, MinimalInjections.describe(choice, name -> name)));
     }
 
     GoldenFile.assertMatches("faults-and-delays", text.toString());
