@@ -45,7 +45,6 @@ final class Grading {
   private final GradingSettings settings;
   private final int threads;
   private final Optional<TimeLimit> limit;
-  private final Optional<RunOrder> order;
   private final GradingProgress progress;
   private final Pool pool;
   private final GradingSummary summary = new GradingSummary();
@@ -68,7 +67,6 @@ final class Grading {
   private Grading(
       GradingSettings settings, int threads, Optional<TimeLimit> limit, GradingProgress progress) {
     this.settings = settings.within(limit);
-    order = limit.map(_ -> RunOrder::mostInformativeFirst);
     this.limit = limit;
     this.threads = threads;
     this.progress = progress;
@@ -143,6 +141,7 @@ final class Grading {
   // ---- Runs
 
   private Job preparationJob(Submission submission, int expectedThreads) {
+    Optional<RunOrder> order = limit.map(_ -> RunOrder::mostInformativeFirst);
     return runner ->
         prepare(
             new SubmissionGrader(

@@ -91,11 +91,7 @@ public final class HandoutCommand {
     plans = CoursePlans.find(project, assignments, plan, parts);
     intro = introFile.map(CourseIntro::read);
     List<Lab> chosen = selectLabs(project, plans.parts());
-    try {
-      AllowList.read(project); // validate it now, because students get a copy
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
+    AllowList.read(project); // validate it now, because students get a copy
     leaks = new SolutionLeaks(project);
     if (!leaks.errors().isEmpty()) {
       throw new UsageException(String.join("\n", leaks.errors()));

@@ -1,7 +1,6 @@
 package labkit.handout;
 
 import java.io.IOException;
-import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.net.URLClassLoader;
@@ -33,6 +32,7 @@ import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
 import labkit.packaging.Archive;
 import labkit.solution.UsedSignatures;
+import labkit.solution.Verifier;
 import labkit.workers.Jvm;
 import org.jspecify.annotations.Nullable;
 
@@ -180,7 +180,10 @@ final class HandoutGrading {
     Map<String, byte[]> entries = new TreeMap<>();
     for (Path folder : List.of(kit.testClasses(), root.resolve(KitClasses.TEST_SOURCES))) {
       for (Path file : FileTree.files(folder)) {
-        Path source = folder.relativize(file.resolveSibling(sourceName(file)));
+        Path source =
+            file.toString().endsWith(".class")
+                ? Path.of(Verifier.fileOf(ClassFile.of().parse(file)))
+                : folder.relativize(file);
         if (Files.exists(handout.testSources().resolve(source))) {
           publishedContents(file, redacted.get(source))
               .ifPresent(bytes -> entries.put(Archive.entryName(root, file), bytes));
@@ -202,17 +205,5 @@ final class HandoutGrading {
       return redaction.redactClass(
           Files.readAllBytes(file), ClassHierarchyResolver.ofResourceParsing(classes));
     }
-  }
-
-  private static String sourceName(Path file) throws IOException {
-    String name = file.getFileName().toString();
-    return name.endsWith(".class")
-        ? ClassFile.of()
-            .parse(file)
-            .findAttribute(Attributes.sourceFile())
-            .orElseThrow()
-            .sourceFile()
-            .stringValue()
-        : name;
   }
 }

@@ -1,7 +1,6 @@
 package labkit.course.results;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestVersion;
+import org.apache.commons.io.function.Uncheck;
 
 /** All students' results, sorted by id, and the submissions that have no readable result. */
 public record ClassResults(
@@ -88,11 +88,7 @@ public record ClassResults(
 
   /** The student's name and other details; empty if an older release did not store them. */
   public Optional<AboutFile> readAboutFile(SubmissionResult result) {
-    try {
-      return AboutFile.read(folder(result));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Uncheck.get(() -> AboutFile.read(folder(result)));
   }
 
   public Path folder(SubmissionResult result) {

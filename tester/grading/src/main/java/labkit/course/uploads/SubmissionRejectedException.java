@@ -6,8 +6,6 @@ import labkit.grader.submissions.UploadContents;
 /** A submission cannot be graded. The message continues a sentence after "the submission". */
 final class SubmissionRejectedException extends IOException {
 
-  private static final long serialVersionUID = 1;
-
   SubmissionRejectedException(String message) {
     super(message);
   }

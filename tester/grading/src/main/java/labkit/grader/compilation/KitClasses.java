@@ -2,7 +2,6 @@ package labkit.grader.compilation;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -34,6 +33,7 @@ import labkit.solution.AllowList;
 import labkit.solution.Compilation;
 import labkit.solution.TaskInstrumenter;
 import labkit.solution.UsedSignatures;
+import org.apache.commons.io.function.Uncheck;
 import org.apache.commons.lang3.SystemUtils;
 
 /**
@@ -79,11 +79,7 @@ public record KitClasses(
   /** Opens the kit in a project, compiling the tests if necessary. */
   public static KitClasses open(ProjectLayout project) throws IOException {
     // Validate the list of allowed classes now. Otherwise an error in it fails every submission.
-    try {
-      AllowList.read(project);
-    } catch (IllegalArgumentException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
+    AllowList.read(project);
     KitSnapshot running = KitSnapshot.ofRunningKit();
     Submission reference = readKitSources(project, project.mainSources());
     String hash = KitHash.of(project).compute(reference.hash());
@@ -113,12 +109,9 @@ public record KitClasses(
     }
     String text = adaptations.withoutWithheld().toResource();
     Path home = folder.resolve(".adaptations").resolve(ShortHash.of(text));
-    try {
-      CacheFolder.ensureFilled(
-          home, into -> Files.writeString(into.resolve(Adaptations.RESOURCE), text));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() ->
+        CacheFolder.ensureFilled(
+            home, into -> Files.writeString(into.resolve(Adaptations.RESOURCE), text)));
     KitSnapshot adapted = snapshot.with(List.of(home.resolve(Adaptations.RESOURCE)));
     return new KitClasses(project, hash, reference, folder, Optional.of(home), adapted);
   }

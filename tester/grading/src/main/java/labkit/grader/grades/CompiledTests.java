@@ -2,7 +2,6 @@ package labkit.grader.grades;
 
 import java.io.File;
 import java.io.IOException;
-import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -31,6 +30,7 @@ import labkit.files.FileTree;
 import labkit.files.SourceText;
 import labkit.solution.Compilation;
 import labkit.solution.KitFiles;
+import labkit.solution.Verifier;
 
 /**
  * The labs' tests as make finds them: compiled, and read by the {@link TestFinder} that workers
@@ -135,12 +135,10 @@ record CompiledTests(Map<Lab, LabTests> byLab, SortedSet<Path> sources) {
       throws IOException {
     SortedSet<String> used = new TreeSet<>();
     for (Path file : FileTree.files(classes)) {
-      ClassFile.of()
-          .parse(file)
-          .findAttribute(Attributes.sourceFile())
-          .map(source -> classes.relativize(file.resolveSibling(source.sourceFile().stringValue())))
-          .filter(candidates::contains)
-          .ifPresent(source -> used.add(source.toString()));
+      String source = Verifier.fileOf(ClassFile.of().parse(file));
+      if (candidates.contains(Path.of(source))) {
+        used.add(source);
+      }
     }
     return used;
   }

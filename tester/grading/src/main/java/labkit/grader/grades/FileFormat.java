@@ -60,8 +60,6 @@ public final class FileFormat {
    */
   public static final class UnknownFormatException extends IOException {
 
-    private static final long serialVersionUID = 1;
-
     UnknownFormatException(String message) {
       super(message);
     }
@@ -129,10 +127,6 @@ public final class FileFormat {
     if (!report.isEmpty()) {
       replay.add("printed", GSON.toJsonTree(report));
     }
-  }
-
-  static String linePrefix(int format) {
-    return "{\"" + FORMAT_FIELD + "\":" + format + ",";
   }
 
   /** A copy in the oldest format that can represent the object, with the format number first. */

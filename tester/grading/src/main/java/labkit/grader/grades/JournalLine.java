@@ -25,9 +25,9 @@ public final class JournalLine {
 
   public static String format(StoredRun run) {
     String json = GSON.toJson(run);
-    String prefix =
-        FileFormat.linePrefix(run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.ORIGINAL);
-    return "%s\"check\":\"%s\",\"run\":%s}".formatted(prefix, ShortHash.of(json), json);
+    int format = run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.ORIGINAL;
+    return "{\"format\":%s,\"check\":\"%s\",\"run\":%s}"
+        .formatted(format, ShortHash.of(json), json);
   }
 
   /**

@@ -50,8 +50,6 @@ public final class JsonFile {
   /** A file is missing or corrupt. The message names the file. */
   public static final class BrokenFileException extends IOException {
 
-    private static final long serialVersionUID = 1;
-
     BrokenFileException(Path file, String problem) {
       super(file + ": " + problem);
     }

@@ -121,7 +121,7 @@ public final class PlanFile {
     }
   }
 
-  private static void throwIfAny(Path file, List<String> problems) {
+  static void throwIfAny(Path file, List<String> problems) {
     if (!problems.isEmpty()) {
       throw new UsageException(
           problems.stream().map(each -> file + ": " + each).collect(Collectors.joining("\n")));

@@ -53,16 +53,9 @@ public record PlanReview(Plan plan, TestList testList) {
     PlanFile.requireUniqueKeys(file);
     Plan plan = PlanFile.read(file, testList);
     PlanReview review = new PlanReview(plan, testList);
-    String text = PlanFile.readText(file);
-    List<String> problems = new ArrayList<>();
-    review.ineffectiveChanges().forEach(problem -> problems.add(file + ": " + problem));
-    if (!problems.isEmpty()) {
-      throw new UsageException(String.join("\n", problems));
-    }
-    review
-        .ineffectiveSettings(JsonFile.parseOrJsonNull(text).getAsJsonObject())
-        .forEach(problem -> problems.add(file + ": " + problem));
-    problems.forEach(problem -> warn.accept("warning: " + problem));
+    PlanFile.throwIfAny(file, review.ineffectiveChanges());
+    JsonObject json = JsonFile.parseOrJsonNull(PlanFile.readText(file)).getAsJsonObject();
+    review.ineffectiveSettings(json).forEach(it -> warn.accept("warning: " + file + ": " + it));
     return plan;
   }
 

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Which seeds each submission gets. A key yields any number of independent <i>rounds</i> of seeds,
@@ -25,7 +26,7 @@ public record SeedRounds(List<List<String>> closed) {
 
   public int roundOf(String submissionHash) {
     return IntStream.range(0, closed.size())
-        .filter(round -> closed.get(round).contains(abbreviate(submissionHash)))
+        .filter(round -> closed.get(round).contains(StringUtils.left(submissionHash, HASH_DIGITS)))
         .findFirst()
         .orElse(closed.size());
   }
@@ -65,13 +66,9 @@ public record SeedRounds(List<List<String>> closed) {
   private List<String> inOpenRound(Collection<String> submissionHashes) {
     return submissionHashes.stream()
         .filter(hash -> !hash.isEmpty() && roundOf(hash) == closed.size())
-        .map(SeedRounds::abbreviate)
+        .map(hash -> StringUtils.left(hash, HASH_DIGITS))
         .distinct()
         .sorted()
         .toList();
-  }
-
-  private static String abbreviate(String hash) {
-    return hash.substring(0, Math.min(hash.length(), HASH_DIGITS));
   }
 }

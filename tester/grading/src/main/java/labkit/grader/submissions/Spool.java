@@ -2,11 +2,11 @@ package labkit.grader.submissions;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import labkit.ProjectLayout;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Keeps a class's sources on disk until they are needed, so that memory does not grow with their
@@ -41,17 +41,13 @@ public final class Spool {
     file.seek(position);
     file.write(bytes);
     length += size;
-    return () -> read(position, size);
+    return () -> Uncheck.get(() -> read(position, size));
   }
 
-  private synchronized byte[] read(long position, int size) {
-    try {
-      byte[] bytes = new byte[size];
-      file.seek(position);
-      file.readFully(bytes);
-      return bytes;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private synchronized byte[] read(long position, int size) throws IOException {
+    byte[] bytes = new byte[size];
+    file.seek(position);
+    file.readFully(bytes);
+    return bytes;
   }
 }
