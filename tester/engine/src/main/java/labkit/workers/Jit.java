@@ -14,8 +14,8 @@ public enum Jit {
   QUICK(0),
 
   /**
-   * The optimizing compiler (C2) with little inlining and few loop optimizations. Simulation has no
-   * hot loops, so this yields most of C2's speed for a fraction of its compile time.
+   * The optimizing compiler (C2) with little profiling, little inlining and few loop optimizations.
+   * Simulation has no hot loops, so this yields most of C2's speed for a fraction of its cost.
    */
   LIGHT(
       200,
@@ -36,9 +36,15 @@ public enum Jit {
       "-XX:Tier4MinInvocationThreshold=2500",
       "-XX:Tier4CompileThreshold=60000",
       "-XX:Tier4BackEdgeThreshold=160000",
-      // C1's profiling code is slow, so let it call what C2 has compiled instead of inlining it.
-      "-XX:C1MaxInlineSize=10",
-      "-XX:C1MaxInlineLevel=3",
+      // Most methods never get that hot, and would keep C1's slow profiling code. So it only counts
+      // invocations, and C2 must inline without knowing how often a call is made.
+      "-XX:+UnlockDiagnosticVMOptions",
+      "-XX:-C1ProfileBranches",
+      "-XX:-C1ProfileCheckcasts",
+      "-XX:-C1ProfileCalls",
+      "-XX:-C1ProfileVirtualCalls",
+      "-XX:-C1ProfileInlinedCalls",
+      "-XX:MinInlineFrequencyRatio=0",
       "-XX:TypeProfileLevel=0"),
 
   /** C2 with the JVM's defaults. */

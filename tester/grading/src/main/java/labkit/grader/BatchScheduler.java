@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import labkit.Lab;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.RunJournal;
@@ -34,7 +33,7 @@ final class BatchScheduler {
   /** With fewer seeds left, starting another worker takes longer than running them. */
   private static final int MIN_SEEDS_TO_SHARE = 5;
 
-  /** The optimizing JIT compiler takes about this much of a worker's time to pay off. */
+  /** The optimizing JIT compiler takes this long to pay for replacing a warm worker. */
   private static final double MIN_SECONDS_TO_OPTIMIZE = 50;
 
   /** The rank of a test that is not to be run. */
@@ -171,8 +170,7 @@ final class BatchScheduler {
   }
 
   Turn beginTurn(SeedBatch batch) {
-    int rank = rank(batch);
-    return new Turn(batch, rank, rank < 0 ? Jit.QUICK : jitFor(batch));
+    return new Turn(batch, rank(batch), jitFor(batch));
   }
 
   boolean isOver(Turn turn) {
@@ -190,21 +188,20 @@ final class BatchScheduler {
 
   /** Chooses JIT settings for a new worker, which probably gets an even share of the runs left. */
   private Jit jitFor(SeedBatch batch) {
-    List<SeedBatch> left = Stream.concat(wanted(List.of(batch)), wanted(waiting)).toList();
+    List<PlannedTest> left =
+        Stream.concat(wanted(List.of(batch)), wanted(waiting)).map(SeedBatch::test).toList();
     int threads = Math.max(expectedThreads, running.size());
-    double seconds = left.stream().mapToDouble(it -> RunCosts.seconds(it.test(), labOf(it))).sum();
-    long cost = left.stream().mapToLong(it -> RunCosts.of(it.test(), labOf(it))).sum();
-    return seconds / threads < MIN_SECONDS_TO_OPTIMIZE
-        ? Jit.QUICK
-        : Jit.forCost(Math.min(cost / threads, settings.plan().limits().runsPerWorker()));
-  }
-
-  private Lab labOf(SeedBatch batch) {
-    return settings.lab(batch.test().name());
+    double seconds =
+        left.stream().mapToDouble(it -> RunCosts.seconds(it, settings.lab(it.name()))).sum();
+    boolean paysOff =
+        rank(batch) < 0
+            ? !order.orElseThrow().expectsFailure()
+            : seconds / threads >= MIN_SECONDS_TO_OPTIMIZE;
+    return paysOff ? RunCosts.jitFor(left, settings, threads) : Jit.QUICK;
   }
 
   private String testClass(SeedBatch batch) {
-    return labOf(batch).testClassOf(batch.test().name());
+    return settings.lab(batch.test().name()).testClassOf(batch.test().name());
   }
 
   // ---- Seeds

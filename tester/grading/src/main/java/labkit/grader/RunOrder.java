@@ -18,9 +18,14 @@ public interface RunOrder {
 
   /**
    * Ranks the tests by name. The lowest rank runs first, and a test without one does not run. A
-   * negative rank marks a first look for a failure, whose verdict nothing else should delay.
+   * negative rank marks a first look for a failure.
    */
   Map<String, Integer> rank(List<PartProgress> parts);
+
+  /** Whether grading will probably end with the first look, which nothing should then delay. */
+  default boolean expectsFailure() {
+    return true;
+  }
 
   /** Within a rank, the lowest position goes first, unless a worker would have to switch labs. */
   default int position(String test) {

@@ -198,6 +198,26 @@ class BatchSchedulerTest {
     assertThat(firstLook.jit()).isEqualTo(Jit.QUICK);
   }
 
+  @Test
+  void optimizesFromTheFirstLookIfNoFailureIsExpected() throws IOException {
+    order =
+        Optional.of(
+            new RunOrder() {
+              @Override
+              public Map<String, Integer> rank(List<PartProgress> parts) {
+                return Map.of(ELECTION, -1);
+              }
+
+              @Override
+              public boolean expectsFailure() {
+                return false;
+              }
+            });
+
+    assertThat(firstTurn(scheduler(20, ELECTION)).jit()).isEqualTo(Jit.QUICK);
+    assertThat(firstTurn(scheduler(250, ELECTION)).jit()).isEqualTo(Jit.LIGHT);
+  }
+
   private BatchScheduler scheduler(int seeds, String... tests) throws IOException {
     String list =
         Stream.of(tests)

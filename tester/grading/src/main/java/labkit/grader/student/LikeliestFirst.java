@@ -142,6 +142,11 @@ final class LikeliestFirst implements RunOrder {
   }
 
   @Override
+  public boolean expectsFailure() {
+    return !suspects.isEmpty();
+  }
+
+  @Override
   public int position(String test) {
     return positions.getOrDefault(test, 0);
   }

@@ -57,6 +57,7 @@ import labkit.solution.SourceFingerprint;
 import labkit.verdict.Search;
 import labkit.verdict.TaskResult;
 import labkit.verdict.WantedFiles;
+import labkit.workers.Jit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,7 @@ final class SelfGrading {
   private final LikeliestFirst order;
   private final MemoryBudget memory;
   private final int threads;
+  private final Jit spareJit;
   private final WorkShare work;
   private final HeadStart headStart = new HeadStart();
   private final RunCache cache;
@@ -160,12 +162,14 @@ final class SelfGrading {
     memory = settings.rules().memory();
     threads =
         Math.min(request.jobs(), Math.min(machine.limits().maxParallelRuns(), memory.maxThreads()));
+    List<PlannedTest> tests = parts.stream().flatMap(part -> part.tests().stream()).toList();
+    spareJit = order.expectsFailure() ? Jit.QUICK : RunCosts.jitFor(tests, settings, threads);
     work = new WorkShare(test -> RunCosts.seconds(test, settings.lab(test.name())));
     // A tool must see every run, and JVM options may change one, so those start with an empty
     // cache.
     boolean isPlain = request.tools().equals(HandoutGrader.Tools.NONE);
     Path cached = isPlain ? folder.results() : folder.results().resolve(folder.name() + "-runs");
-    cache = new RunCache(cached, code, subjectsOf(parts));
+    cache = new RunCache(cached, code, subjectsOf(tests));
     runs = new SubmissionRuns(settings, submission.id(), Optional.of(order), this::report, threads);
     races = new RaceCheck(settings.testList(), cache);
     status = new StatusLine(ProgressLine.onStderr(request.isTerminal()));
@@ -195,9 +199,9 @@ final class SelfGrading {
     return hash.toString();
   }
 
-  private List<RunCache.Subject> subjectsOf(List<LabPart> parts) {
+  private List<RunCache.Subject> subjectsOf(List<PlannedTest> tests) {
     List<RunCache.Subject> subjects = new ArrayList<>();
-    for (PlannedTest test : parts.stream().flatMap(part -> part.tests().stream()).toList()) {
+    for (PlannedTest test : tests) {
       for (RaftImplementation raft : settings.plan().rafts(settings.lab(test.name()))) {
         subjects.add(new RunCache.Subject(test.name(), raft));
       }
@@ -493,7 +497,7 @@ final class SelfGrading {
 
   /** Lets a JVM boot and load the kit while the code is being edited or compiled. */
   void startSpareWorker() throws IOException {
-    spare.start(settings);
+    spare.start(settings, spareJit);
   }
 
   /** Makes {@link #run} return soon, without printing a table. Finished runs are kept. */

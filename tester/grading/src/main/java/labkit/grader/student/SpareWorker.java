@@ -34,7 +34,7 @@ final class SpareWorker implements Closeable {
   private boolean isClosed;
 
   /** Replaces the previous worker, unless that is still waiting and fits these settings. */
-  synchronized void start(GradingSettings settings) throws IOException {
+  synchronized void start(GradingSettings settings, Jit jit) throws IOException {
     if (isClosed || fits(settings)) {
       return;
     }
@@ -49,7 +49,7 @@ final class SpareWorker implements Closeable {
             .rules()
             .program(classPath, /* testClass= */ "")
             .plus(List.of(WorkerPreloader.JVM_OPTION));
-    Process process = settings.machine().startWorker(sandbox, program, Jit.QUICK);
+    Process process = settings.machine().startWorker(sandbox, program, jit);
     booted = new Booted(sandbox, process, classes, identityOf(settings));
     isTaken = false;
   }
@@ -70,8 +70,7 @@ final class SpareWorker implements Closeable {
   Starter starterFor(GradingSettings settings) {
     return (sandbox, program, jit) -> {
       SimulationSetup simulation = program.setup().simulation();
-      boolean isUsual =
-          jit == Jit.QUICK && simulation != null && simulation.raceDetection() == RaceDetection.OFF;
+      boolean isUsual = simulation != null && simulation.raceDetection() == RaceDetection.OFF;
       Optional<Process> waiting =
           isUsual
               ? take(settings, Program.foldersOf(program.classPath()).getLast())
