@@ -42,10 +42,4 @@ public sealed interface ContractEvent extends Event.ServerEvent {
 
   /** The service's restore() is called. */
   record Restored(int server, int snapshotBytes) implements ContractEvent {}
-
-  /** This also keeps the event from counting as progress. */
-  @Override
-  default boolean hasCodePosition() {
-    return true;
-  }
 }
