@@ -31,7 +31,8 @@ class MessageFieldsTest {
     record Request(List<Entry> entries) {}
     byte[] request = Codec.encode(new Request(List.of(new Entry(1, -7), new Entry(1, "x y"))));
 
-    assertThat(MessageFields.of(MessageJson.whole(request)).commandHashes())
+    assertThat(MessageFields.of(MessageJson.whole(request)).entries())
+        .extracting(MessageFields.Entry::commandHash)
         .containsExactly(MessageFields.hashOf(-7), MessageFields.hashOf("x y"));
   }
 
@@ -82,7 +83,7 @@ class MessageFieldsTest {
   }
 
   private static int[] terms(String json) {
-    return of(json).entryTerms();
+    return of(json).entries().stream().mapToInt(MessageFields.Entry::term).toArray();
   }
 
   private static MessageFields of(String text) {

@@ -4,7 +4,6 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,17 +22,23 @@ public final class MessageFields {
   /** Stands for a number that is missing or negative. */
   public static final int UNKNOWN = -1;
 
-  private static final int[] EMPTY = {};
   private static final int MAX_FIELDS = 64;
   private static final int MAX_WRAPPER_DEPTH = 2;
 
   /** Byte offsets into the JSON, whose end may cut the last field's value short. */
   private record Field(int nameFrom, int nameTo, int from, int to, boolean isTruncated) {}
 
+  /**
+   * A Raft log entry.
+   *
+   * @param term {@link #UNKNOWN} if the entry has none
+   * @param commandHash 0 if the command is unknown
+   */
+  record Entry(int term, int commandHash) {}
+
   private final JsonScanner in;
   private final List<Field> fields = new ArrayList<>();
-  private int[] entryTerms = EMPTY;
-  private int[] commandHashes = EMPTY;
+  private List<Entry> entries = List.of();
   private boolean hasAllEntries;
   private boolean hasSeenArray;
 
@@ -158,17 +163,12 @@ public final class MessageFields {
     return message;
   }
 
-  /** The term of each Raft log entry that was read; {@link #UNKNOWN} if an entry has no term. */
-  int[] entryTerms() {
-    return entryTerms;
+  /** The log entries that were read: the array named entries or log, or else the first array. */
+  List<Entry> entries() {
+    return entries;
   }
 
-  /** A hash of each entry's command, 0 where it is unknown. */
-  int[] commandHashes() {
-    return commandHashes;
-  }
-
-  /** Whether {@link #entryTerms} covers every entry in the message. */
+  /** Whether {@link #entries} has every entry in the message. */
   boolean hasAllEntries() {
     return hasAllEntries;
   }
@@ -229,35 +229,22 @@ public final class MessageFields {
     }
   }
 
-  /** Reads the log entries: the array named entries or log, or else the first array. */
   private void readEntries() {
-    int[] terms = new int[4];
-    int[] hashes = new int[4];
-    int count = 0;
+    entries = new ArrayList<>();
     in.consume('[');
-    try {
-      while (!in.tryConsume(']')) {
-        if (count == terms.length) {
-          terms = Arrays.copyOf(terms, 2 * count);
-          hashes = Arrays.copyOf(hashes, 2 * count);
-        }
-        terms[count] = UNKNOWN;
-        readEntry(terms, hashes, count);
-        count++;
-        in.tryConsume(',');
-      }
-    } finally {
-      entryTerms = Arrays.copyOf(terms, count);
-      commandHashes = Arrays.copyOf(hashes, count);
+    while (!in.tryConsume(']')) {
+      entries.add(readEntry());
+      in.tryConsume(',');
     }
   }
 
   /** The command is in the field named command, or in the only field besides term and index. */
-  private void readEntry(int[] terms, int[] hashes, int entry) {
+  private Entry readEntry() {
     if (!in.tryConsume('{')) {
       in.skipValue();
-      return;
+      return new Entry(UNKNOWN, 0);
     }
+    int term = UNKNOWN;
     boolean hasCommand = false;
     int otherFields = 0;
     int commandHash = 0;
@@ -269,7 +256,7 @@ public final class MessageFields {
       int valueFrom = in.position();
       in.skipValue();
       if (in.nameEquals(nameFrom, nameTo, "term")) {
-        terms[entry] = in.parseInt(valueFrom, in.position());
+        term = in.parseInt(valueFrom, in.position());
       } else if (!hasCommand && !in.nameEquals(nameFrom, nameTo, "index")) {
         hasCommand = in.nameEquals(nameFrom, nameTo, "command");
         otherFields++;
@@ -277,6 +264,6 @@ public final class MessageFields {
       }
       in.tryConsume(',');
     }
-    hashes[entry] = hasCommand || otherFields == 1 ? commandHash : 0;
+    return new Entry(term, hasCommand || otherFields == 1 ? commandHash : 0);
   }
 }

@@ -2,6 +2,7 @@ package labkit.messages;
 
 import static labkit.messages.MessageFields.UNKNOWN;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -104,8 +105,7 @@ public class RaftMessage {
   /** The request's JSON, kept only for descriptions. */
   private final MessageJson displayJson;
 
-  private final int[] entryTerms;
-  private final int[] commandHashes;
+  private final List<MessageFields.Entry> entries;
 
   /** Keeps neither the method nor the JSON, so the result is not suitable for descriptions. */
   protected RaftMessage(Kind kind, MessageJson request) {
@@ -132,8 +132,7 @@ public class RaftMessage {
     }
     lastIndex = last.index;
     lastTerm = last.term;
-    entryTerms = fields.entryTerms();
-    commandHashes = fields.commandHashes();
+    entries = fields.entries();
     hasAllEntries = fields.hasAllEntries();
     hasEntryList = fields.hasEntryList();
   }
@@ -238,17 +237,17 @@ public class RaftMessage {
   }
 
   public final boolean isHeartbeat() {
-    return isAppend() && hasAllEntries && entryTerms.length == 0;
+    return isAppend() && hasAllEntries && entries.isEmpty();
   }
 
   /** The number of entries, not counting any that truncation removed. */
   public final int entryCount() {
-    return entryTerms.length;
+    return entries.size();
   }
 
   /** Whether the entries' terms could be read. Also true if there are no entries. */
   public final boolean hasEntryTerms() {
-    return entryTerms.length == 0 || entryTerms[0] >= 0;
+    return entries.isEmpty() || entries.getFirst().term() >= 0;
   }
 
   /** The index of the last entry in the request, in the candidate's log, or in the snapshot. */
@@ -256,7 +255,7 @@ public class RaftMessage {
     if (!isAppend()) {
       return lastIndex;
     }
-    return prevLogIndex < 0 ? UNKNOWN : prevLogIndex + entryTerms.length;
+    return prevLogIndex < 0 ? UNKNOWN : prevLogIndex + entries.size();
   }
 
   /** Whether this AppendEntries is known to end before the index. */
@@ -276,8 +275,8 @@ public class RaftMessage {
     int found = index == prevLogIndex ? prevLogTerm : UNKNOWN;
     if (isSnapshot()) {
       found = index == lastIndex ? lastTerm : UNKNOWN;
-    } else if (prevLogIndex >= 0 && entry >= 0 && entry < entryTerms.length) {
-      found = entryTerms[entry];
+    } else if (prevLogIndex >= 0 && entry >= 0 && entry < entries.size()) {
+      found = entries.get(entry).term();
     }
     return found == 0 ? UNKNOWN : found;
   }
@@ -285,8 +284,8 @@ public class RaftMessage {
   /** A hash of the command at an index; 0 if it is unknown. */
   public final int commandHashAt(int index) {
     int entry = index - prevLogIndex - 1;
-    return prevLogIndex >= 0 && entry >= 0 && entry < commandHashes.length
-        ? commandHashes[entry]
+    return prevLogIndex >= 0 && entry >= 0 && entry < entries.size()
+        ? entries.get(entry).commandHash()
         : 0;
   }
 
