@@ -3,11 +3,9 @@ package labkit.events;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,16 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param type the simple name of the record's class, such as Inc
  */
 public record RecordValue(String type, Map<String, String> fields) implements Request, Response {
-
-  private static final ClassValue<List<Field>> FIELDS =
-      new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> type) {
-          return Stream.of(type.getDeclaredFields())
-              .filter(it -> !Modifier.isStatic(it.getModifiers()) && it.trySetAccessible())
-              .toList();
-        }
-      };
 
   public RecordValue {
     fields = Collections.unmodifiableMap(new TreeMap<>(fields));
@@ -38,9 +26,11 @@ public record RecordValue(String type, Map<String, String> fields) implements Re
       return new RecordValue(value.toString(), Map.of());
     }
     Map<String, String> fields = new TreeMap<>();
-    for (Field field : FIELDS.get(value.getClass())) {
+    for (Field field : value.getClass().getDeclaredFields()) {
       try {
-        fields.put(field.getName(), String.valueOf(field.get(value)));
+        if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
+          fields.put(field.getName(), String.valueOf(field.get(value)));
+        }
       } catch (IllegalAccessException e) {
         throw new IllegalArgumentException("cannot read " + value.getClass(), e);
       }

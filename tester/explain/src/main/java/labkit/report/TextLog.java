@@ -5,7 +5,6 @@ import java.io.Writer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import labkit.events.DroppedEvents;
 import labkit.events.Event;
 import labkit.events.FieldChange;
 import labkit.events.LogLine;
@@ -131,7 +130,7 @@ public final class TextLog {
     for (String line : summary.report().withoutCode().text()) {
       writeComment(out, "  " + line.stripTrailing());
     }
-    for (String note : DroppedEvents.notes(recording.log())) {
+    for (String note : recording.log().describeGaps()) {
       writeComment(out, note);
     }
     for (String note : FieldHistory.of(recording.log()).notes()) {

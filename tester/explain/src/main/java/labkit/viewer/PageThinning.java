@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
-import labkit.events.DroppedEvents;
 import labkit.index.Rpc;
 import labkit.timeline.Timeline;
 import labkit.viewer.PageData.Mark;
@@ -67,7 +66,7 @@ final class PageThinning {
     this.marks = marks;
     rpcs = timeline.rpcs();
 
-    notes.addAll(DroppedEvents.notes(timeline.recording().log()));
+    notes.addAll(timeline.recording().log().describeGaps());
     List<Item> items = new ArrayList<>();
     int eventCount = marks.size();
     for (int i = 0; i < rpcs.size(); i++) {

@@ -46,7 +46,7 @@ class EventLogTest {
   void floodEvictsOnlyThatServersEventsAndSaysSo() {
     SyntheticRun run =
         new SyntheticRun().start(2).call(0, "Put").done("OK").partition(List.of(List.of(0, 1)));
-    assertThat(DroppedEvents.notes(run.recording().log())).isEmpty();
+    assertThat(run.recording().log().describeGaps()).isEmpty();
     for (int i = 0; i < 60_000; i++) {
       run.add(new Event.Delivered(i, 0));
     }
@@ -54,10 +54,7 @@ class EventLogTest {
     assertThat(log.gaps().getFirst().dropped()).isEqualTo(1);
     assertThat(log.entries()).hasSize(60_000 + 4);
     assertThat(log.entries().getFirst().event()).isEqualTo(new Event.Started(1));
-    assertThat(DroppedEvents.notes(log))
-        .singleElement()
-        .asString()
-        .contains("S0", "0.005 s", "1 event");
+    assertThat(log.describeGaps()).singleElement().asString().contains("S0", "0.005 s", "1 event");
   }
 
   @Test

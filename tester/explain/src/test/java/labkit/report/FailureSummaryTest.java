@@ -11,7 +11,6 @@ import labkit.events.ContractEvent.Executed;
 import labkit.events.ContractEvent.StartReturned;
 import labkit.events.ContractEvent.SubmitCalled;
 import labkit.events.ContractEvent.SubmitRefused;
-import labkit.events.DroppedEvents;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.RecordedEvent;
@@ -91,7 +90,7 @@ class FailureSummaryTest {
     assertThat(ServerTable.of(script.timeline()))
         .anyMatch(line -> line.startsWith("S0      follower") && line.matches(".*- +-"))
         .anyMatch(line -> line.startsWith("(early events were dropped"));
-    assertThat(DroppedEvents.notes(script.recording().log()))
+    assertThat(script.recording().log().describeGaps())
         .singleElement()
         .asString()
         .contains("2 events", "S0", "0.003 s");

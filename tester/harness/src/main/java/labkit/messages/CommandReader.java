@@ -7,12 +7,16 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -147,7 +151,7 @@ public final class CommandReader {
     Class<?> type = object.getClass();
 
     if (type.isArray()) {
-      Type element = DeclaredTypes.componentOf(declared, type);
+      Type element = componentOf(declared, type);
       for (int i = 0; i < Array.getLength(object); i++) {
         parts.add(new Part(Array.get(object, i), element));
       }
@@ -164,12 +168,12 @@ public final class CommandReader {
     }
     return switch (object) {
       case Map.Entry<?, ?> entry -> {
-        parts.add(new Part(entry.getKey(), DeclaredTypes.argumentOf(declared, 0)));
-        parts.add(new Part(entry.getValue(), DeclaredTypes.argumentOf(declared, 1)));
+        parts.add(new Part(entry.getKey(), argumentOf(declared, 0)));
+        parts.add(new Part(entry.getValue(), argumentOf(declared, 1)));
         yield Shape.MAP_ENTRY;
       }
       case Optional<?> optional -> {
-        optional.ifPresent(it -> parts.add(new Part(it, DeclaredTypes.argumentOf(declared, 0))));
+        optional.ifPresent(it -> parts.add(new Part(it, argumentOf(declared, 0))));
         yield Shape.SEQUENCE;
       }
       default -> throw new IllegalArgumentException("Codec does not accept " + type);
@@ -188,10 +192,10 @@ public final class CommandReader {
       Arrays.stream(map.entrySet().toArray()).forEach(it -> parts.add(new Part(it, declared)));
       return Shape.SET;
     }
-    Type element = DeclaredTypes.argumentOf(declared, 0);
+    Type element = argumentOf(declared, 0);
     Arrays.stream(((Collection<?>) container).toArray())
         .forEach(it -> parts.add(new Part(it, element)));
-    return DeclaredTypes.isOrdered(declared, container) ? Shape.SEQUENCE : Shape.SET;
+    return isOrdered(declared, container) ? Shape.SEQUENCE : Shape.SET;
   }
 
   private static String format(Node node) {
@@ -256,5 +260,38 @@ public final class CommandReader {
 
   private static boolean isJdkClass(Class<?> type) {
     return type.getName().startsWith("java.");
+  }
+
+  // ---- Declared types, which determine the classes of the copy that Codec makes
+
+  /**
+   * Whether the order of a collection is part of its value. A field of type Collection may hold a
+   * set on the leader and a list on the followers, so there it is not.
+   */
+  private static boolean isOrdered(Type declared, Object collection) {
+    Type raw = declared instanceof ParameterizedType generic ? generic.getRawType() : declared;
+    Class<?> type =
+        raw instanceof Class<?> known && Collection.class.isAssignableFrom(known)
+            ? known
+            : collection.getClass();
+    return List.class.isAssignableFrom(type) || Deque.class.isAssignableFrom(type);
+  }
+
+  /** A type argument's upper bound; Object if there is no such argument. */
+  private static Type argumentOf(Type declared, int position) {
+    if (!(declared instanceof ParameterizedType generic)) {
+      return Object.class;
+    }
+    Type[] arguments = generic.getActualTypeArguments();
+    Type argument = position < arguments.length ? arguments[position] : Object.class;
+    return argument instanceof WildcardType wildcard ? wildcard.getUpperBounds()[0] : argument;
+  }
+
+  private static Type componentOf(Type declared, Class<?> arrayClass) {
+    return switch (declared) {
+      case GenericArrayType array -> array.getGenericComponentType();
+      case Class<?> type when type.isArray() -> type.componentType();
+      default -> arrayClass.componentType();
+    };
   }
 }

@@ -7,7 +7,9 @@ import static labkit.monitors.facts.MessagePart.PURPOSE;
 import static labkit.monitors.facts.MessagePart.VOTES;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
 import labkit.monitors.clients.AppliedOperations;
@@ -83,6 +85,37 @@ final class AllMonitors {
         reportViolation(ViolationKind.CUSTOM, headline)
             .involving(servers.toArray(Integer[]::new))
             .lastsWhile(() -> true); // violations that last until a failure are blamed first
+      }
+    }
+  }
+
+  /**
+   * Reports a result that a lab's own model rejects, dated when the client received it. Operations
+   * with a key are left to the key/value monitors, which can name a cause.
+   */
+  private static final class ModelResults extends Monitor {
+
+    /** When each operation returned or, until then, when it was called. */
+    private final Map<Integer, Long> nanosByOperation = new HashMap<>();
+
+    @Override
+    public void onEvent(Event event) {
+      switch (event) {
+        case Event.Called called when called.key().isEmpty() ->
+            nanosByOperation.put(called.operation(), facts.nowNanos());
+        case Event.Called called -> nanosByOperation.remove(called.operation());
+        case Event.Returned returned ->
+            nanosByOperation.replace(returned.operation(), facts.nowNanos());
+        case Event.NotLinearizable verdict when !verdict.operations().isEmpty() -> {
+          Long nanos = nanosByOperation.get(verdict.operations().getLast());
+          if (nanos != null) {
+            reportViolation(ViolationKind.IMPOSSIBLE_RESULT)
+                .because("%s", verdict.explanation().getFirst())
+                .since(nanos)
+                .lastsWhile(() -> true);
+          }
+        }
+        default -> {}
       }
     }
   }

@@ -13,8 +13,6 @@ public sealed interface AllowedInjections {
   /** The seed's normal run. */
   record All() implements AllowedInjections {}
 
-  record None() implements AllowedInjections {}
-
   record Kinds(Set<ChoiceKind> kinds) implements AllowedInjections {
 
     public Kinds {
@@ -30,12 +28,12 @@ public sealed interface AllowedInjections {
   }
 
   AllowedInjections ALL = new All();
-  AllowedInjections NONE = new None();
+  AllowedInjections NONE = new Kinds(Set.of());
 
   default boolean allows(long choiceId, ChoiceKind kind) {
     return switch (this) {
       case All _ -> true;
-      case None _ -> false;
+
       case Kinds allowed -> allowed.kinds.contains(kind);
       case Only allowed -> allowed.ids.contains(choiceId);
     };

@@ -19,9 +19,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import labkit.events.OneLine;
 import labkit.simulator.hooks.Hooks;
 import labkit.simulator.hooks.InitializerHooks;
+import labkit.usercode.RemoteThrowable;
 import labkit.usercode.Standalone;
+import labkit.usercode.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +39,35 @@ import org.jspecify.annotations.Nullable;
  * interface constant holds, and an object to which an enum constructor passed {@code this}.
  */
 public final class StaticState {
+
+  /**
+   * A class under test that failed to initialize before the first run.
+   *
+   * @param thrown what its static initializer threw, or why the JVM rejected the class
+   */
+  public record FailedInitializer(String className, Throwable thrown) {
+
+    static FailedInitializer of(String className, LinkageError error) {
+      Throwable cause = error instanceof ExceptionInInitializerError ? error.getCause() : null;
+      return new FailedInitializer(
+          className, RemoteThrowable.safeToPrint(cause == null ? error : cause));
+    }
+
+    /** Whether the class comes from one of the solution's jars. */
+    public boolean isInLibrary() {
+      return !UserCode.jarOf(className).isEmpty();
+    }
+
+    public String describe() {
+      return "static initialization of %s failed%s: %s"
+          .formatted(
+              className,
+              UserCode.innermostLine(thrown.getStackTrace())
+                  .map(place -> " at " + place)
+                  .orElse(""),
+              OneLine.of(thrown.toString()));
+    }
+  }
 
   /** The JDK packages that build/sim.args opens to reflection. */
   private static final Set<String> OPENED_PACKAGES =
