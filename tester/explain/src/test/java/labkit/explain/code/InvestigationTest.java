@@ -3,6 +3,7 @@ package labkit.explain.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -53,6 +54,7 @@ class InvestigationTest {
     private boolean needsMoreThreads;
     private boolean isDone;
     private long failureNanos;
+    private final List<Long> pollMicros = new ArrayList<>();
 
     Run(Supplier<HangSamples.Server> factory, int offers) {
       this.factory = factory;
@@ -75,6 +77,7 @@ class InvestigationTest {
       });
       for (int i = 0; i < polls; i++) {
         Thread.sleep(100);
+        pollMicros.add(log.nowNanos() / 1000);
         log.add(new Event.Step("polling", Event.StepResult.NONE));
         if (isDone) {
           return;
@@ -98,6 +101,10 @@ class InvestigationTest {
     }
 
     List<String> answer(OpenQuestion question, Duration cpuLimit) {
+      return describe(investigate(question, cpuLimit));
+    }
+
+    Investigation.Answer investigate(OpenQuestion question, Duration cpuLimit) {
       long hash = simulate();
       Investigation.Answer answer =
           Investigation.answer(
@@ -115,7 +122,7 @@ class InvestigationTest {
                 return Optional.empty();
               });
       assertThat(simulate()).as("the same run after the investigation").isEqualTo(hash);
-      return describe(answer);
+      return answer;
     }
 
     @Override
@@ -171,6 +178,17 @@ class InvestigationTest {
 
     assertThat(run.answer(STUCK, Duration.ofMinutes(1)))
         .startsWith("lost wakeup: a rerun woke a waiting thread, and that got things moving again");
+  }
+
+  /** Starting the experiment's thread changes the run, so no later step is the original's. */
+  @Test
+  void endsTheRecordingAtTheEventThatStartsAnEarlyExperiment() {
+    Run run = new Run(HangSamples.NoNotify::new, 1);
+    run.polls = 60;
+
+    Investigation.Answer answer = run.investigate(STUCK, Duration.ofMinutes(1));
+
+    assertThat(answer.trace().apply(answer.leads()).orElseThrow().endMicros()).isIn(run.pollMicros);
   }
 
   @Test
