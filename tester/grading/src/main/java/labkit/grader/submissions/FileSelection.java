@@ -92,6 +92,8 @@ public final class FileSelection {
   private void dropLeftovers(List<Version> versions) {
     Map<String, List<Version>> byFolder =
         versions.stream().collect(groupingBy(version -> version.source().folder()));
+    // Such a package omits nothing, and comparing each pair of a thousand files would be slow.
+    byFolder.values().removeIf(FileSelection::isFromOneArchive);
     List<Version> optional = new ArrayList<>();
     Queue<Version> kept = new ArrayDeque<>();
     for (Version version : selected.values()) {
@@ -116,6 +118,11 @@ public final class FileSelection {
       }
     }
     selected.keySet().removeAll(leftOverPaths);
+  }
+
+  private static boolean isFromOneArchive(List<Version> files) {
+    return files.stream()
+        .allMatch(it -> !it.source().loose() && it.isInSameArchive(files.getFirst()));
   }
 
   /** Whether these files of its package include some that may be complete without this copy. */
