@@ -24,7 +24,7 @@ import labkit.MoreOf;
 import labkit.Requirement;
 import labkit.cluster.requirements.Phase;
 import labkit.events.WorkDone;
-import labkit.script.ChoiceTable;
+import labkit.script.BundledScenarios;
 import labkit.script.Scenario;
 import labkit.verdict.TaskResult;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +81,7 @@ class ConditionsMetTest {
   private static Map<String, Integer> countConditions(String labPackage) {
     WorkDone total = WorkDone.NONE;
     try (SimulationWorker worker = SimulationWorker.forScripts(Optional.empty(), labPackage, "")) {
-      for (Scenario scenario : ChoiceTable.scenarios(ChoiceTable.bundled(labPackage))) {
+      for (Scenario scenario : BundledScenarios.of(labPackage)) {
         TaskResult result = worker.run(scenario.script(Scenario.NO_STALL), scenario.number());
         assertThat(result.failure()).isNull();
         total = total.plus(result.work());

@@ -20,7 +20,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.TestList;
 import labkit.runner.ShellCommand;
 import labkit.script.Action;
-import labkit.script.ChoiceTable;
+import labkit.script.BundledScenarios;
 import labkit.script.Scenario;
 import labkit.script.Script;
 import org.apache.commons.lang3.StringUtils;
@@ -44,16 +44,12 @@ class ExploreTest {
             .map(lab -> Arguments.of("SOLUTION=src/test/fixtures/drawn", lab)));
   }
 
-  private static List<Scenario> scenariosOf(Lab lab) {
-    return ChoiceTable.scenarios(ChoiceTable.bundled(lab.testPackage()));
-  }
-
   @Test
   @Tag("long")
   void everyScenarioIsAValidScriptThatTheDefaultPlanRunsOnce() throws Exception {
     Set<String> tests = new TreeSet<>();
     for (Lab lab : Lab.explorable(Lab.all(CURRENT))) {
-      for (Scenario scenario : scenariosOf(lab)) {
+      for (Scenario scenario : BundledScenarios.of(lab.testPackage())) {
         assertThat(
                 Script.parse(scenario.script(Scenario.NO_STALL)).has(Action.ExpectRecovery.class))
             .isTrue();

@@ -12,7 +12,7 @@ import labkit.GoldenFile;
 import labkit.Lab;
 import labkit.Sampled;
 import labkit.TestName;
-import labkit.script.ChoiceTable;
+import labkit.script.BundledScenarios;
 import labkit.script.Scenario;
 import labkit.verdict.TaskResult.Kind;
 import mutants.RunHashes.Run;
@@ -51,7 +51,7 @@ class RunHashesTest {
     List<Batch> batches = new ArrayList<>();
     for (Lab lab : RunHashes.labs()) {
       if (Lab.isScriptClass(lab.testClass())) {
-        ChoiceTable.scenarios(ChoiceTable.bundled(lab.testPackage())).stream()
+        BundledScenarios.of(lab.testPackage()).stream()
             .map(Scenario::test)
             .distinct()
             .forEach(test -> batches.add(new Batch(test, lab, Pattern.compile("^" + test + "$"))));

@@ -26,11 +26,12 @@ class AbsencesTest {
   private static List<Scenario> repeatsOf(String rows) {
     String copies =
         IntStream.range(0, 6).mapToObj("- => set n %d\n"::formatted).collect(Collectors.joining());
-    return repeats(ChoiceTable.parse(ABSENCES + "Which?\n" + copies + rows + "\nexpect recovery"));
+    String file = ABSENCES + "Which?\n" + copies + rows + "\nexpect recovery";
+    return repeats(ChoiceTable.scenarios(ChoiceTable.parse(file)));
   }
 
-  private static List<Scenario> repeats(List<ChoiceTable> tables) {
-    return ChoiceTable.scenarios(tables).stream().filter(it -> it.number() > 1000).toList();
+  private static List<Scenario> repeats(List<Scenario> scenarios) {
+    return scenarios.stream().filter(it -> it.number() > 1000).toList();
   }
 
   private static List<String> scripts(String rows) {
@@ -110,7 +111,7 @@ class AbsencesTest {
     boolean hasClerks = List.of("kvraft", "shardkv").contains(lab);
 
     assertThat(
-            repeats(ChoiceTable.bundled(lab)).stream()
+            repeats(BundledScenarios.of(lab)).stream()
                 .filter(it -> it.part().equals(part))
                 .map(it -> String.join("\n", it.lines()))
                 .filter(script -> !hasClerks || !script.contains("cut off from the other servers"))

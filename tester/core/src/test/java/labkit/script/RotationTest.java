@@ -110,7 +110,7 @@ class RotationTest {
     "shardkv, maxraftstate to 20000"
   })
   void someScenarioRestartsAServerAfterEachSetting(String lab, String setting) {
-    assertThat(ChoiceTable.scenarios(ChoiceTable.bundled(lab)))
+    assertThat(BundledScenarios.of(lab))
         .extracting(scenario -> String.join("\n", scenario.lines()))
         .anyMatch(script -> StringUtils.substringAfter(script, setting).contains("\nrestart "));
   }
