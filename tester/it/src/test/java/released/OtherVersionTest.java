@@ -254,7 +254,7 @@ class OtherVersionTest {
   /** One of the renamed tests is also the audit's probe, and the other is withheld. */
   @Test
   void itsResultsOutliveARenamedTest(@TempDir Path folder) throws Exception {
-    KitCopy kit = KitCopy.create(folder);
+    KitCopy _ = KitCopy.create(folder);
     edit(folder.resolve("src/test/java/rsm/RsmTest.java"), "TestRestartReplay4A", "TestReplay4A");
     edit(folder.resolve("src/test/java/rsm/ContractRsmTest.java"), "LostPlace4A", "LostIndex4A");
     Path marks = course.resolve("marks");
@@ -262,16 +262,13 @@ class OtherVersionTest {
     Files.delete(marks.resolve("grades.csv"));
     Path roster = Files.writeString(course.resolve("roster.csv"), "ID\nada\nfay\n");
 
-    ShellCommand.Result output =
-        kit.run(
-            """
-            build/grade export csv '%1$s' && build/grade export gradescope '%1$s' &&
-            build/grade decide '%1$s' fay 5 Reviewed. && build/grade decide '%1$s' fay --remove &&
-            { build/grade gradebook '%1$s' '%2$s'; build/grade merge '%1$s'; }
-            """
-                .formatted(marks, roster));
+    ProcessBuilder commands =
+        GradeCommand.process(EndOfSemester.class, marks.toString(), roster.toString());
+    Output output = GradeCommand.run(commands.directory(folder.toFile()), folder);
 
-    assertThat(output.text()).contains("fay\tgraded\t5 of 8", "4 graded;").doesNotContain("custom");
+    assertThat(output.out() + output.err())
+        .contains("fay\tgraded\t5 of 8", "4 graded;")
+        .doesNotContain("custom");
     assertThat(marks.resolve("grades.csv")).hasContent(grades);
     assertThat(marks.resolve("fay/feedback/index.html"))
         .content()
@@ -279,5 +276,26 @@ class OtherVersionTest {
     assertThat(FileTree.entries(course))
         .filteredOn(file -> file.toString().endsWith(".csv") && !file.equals(roster))
         .anySatisfy(file -> assertThat(file).content().contains("fay,3.6"));
+  }
+
+  /** Runs several commands in one JVM, with the kit in its working directory. */
+  static final class EndOfSemester {
+    private EndOfSemester() {}
+
+    public static void main(String[] arguments) throws Exception {
+      String marks = arguments[0];
+      assertThat(run("export", "csv", marks)).isZero();
+      assertThat(run("export", "gradescope", marks)).isZero();
+      assertThat(run("decide", marks, "fay", "5", "Reviewed.")).isZero();
+      assertThat(run("decide", marks, "fay", "--remove")).isZero();
+      run("gradebook", marks, arguments[1]);
+      System.exit(run("merge", marks));
+    }
+
+    private static int run(String... arguments) throws Exception {
+      Output output = GradeCommand.runInProcess(arguments);
+      System.out.print(output.out() + output.err());
+      return output.status();
+    }
   }
 }

@@ -86,7 +86,7 @@ final class CheckCommand extends GraderCommand.Subcommand {
     all.replaceAll((_, submission) -> kit.addGivenPackages(submission, precompiledPackages));
 
     int rejectedCount = 0;
-    try (Sandbox sandbox = Sandbox.open(isolation)) {
+    try (Sandbox sandbox = machine().openToolSandbox(isolation)) {
       SubmissionPreparation preparation = new SubmissionPreparation(kit, sandbox, rafts);
       for (Map.Entry<String, Submission> entry : all.entrySet()) {
         String prefix = entry.getKey() + ": ";

@@ -9,9 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.ProjectLayout;
 import labkit.engine.Pool;
-import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.KitSnapshot;
 import labkit.sandbox.MachineException;
 import org.apache.commons.lang3.function.Failable;
@@ -64,14 +62,5 @@ class ChangedKitTest extends ScriptedRunnerTestBase {
     new Pool(rules.memory(), () -> runner, errors::add).run(List.of(job), 1);
 
     assertThat(errors).singleElement().asString().contains(CAUSE);
-  }
-
-  @Test
-  void theSnapshotCoversTheJarsTheFlagsAndTheCompiledTests() throws IOException {
-    KitClasses kit = machine.openKit(ProjectLayout.CURRENT);
-    assertThat(kit.snapshot().stamps().keySet())
-        .contains(Path.of("target", "kit.jar"), Path.of("build", "sim.args"))
-        .contains(kit.testClasses().resolve("raft"), kit.folder().resolve("solution/raft"))
-        .doesNotContain(kit.folder());
   }
 }

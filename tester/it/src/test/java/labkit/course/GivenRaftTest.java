@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import labkit.KitVersion;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.sandbox.Sandbox;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,7 @@ class GivenRaftTest extends GradingTestBase {
 
   @Test
   void checkAndRunBothFollowAPlanChange() throws Exception {
+    machine = GradeCommand.compilingInProcess(Sandbox::forOwnCode);
     Path ada = submitPackages("ada", "rsm", "mr");
     // This would be rejected, but the graded lab does not use it.
     Files.writeString(

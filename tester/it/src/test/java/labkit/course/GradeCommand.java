@@ -76,10 +76,18 @@ public final class GradeCommand {
    */
   public static ProcessBuilder process(String classPathPrefix, String... arguments)
       throws IOException {
-    List<String> options = new ArrayList<>(Cache.LAB.options()); // it has the same class path
+    return process(classPathPrefix + BuiltKit.CLASS_PATH, GraderCommand.class, arguments);
+  }
+
+  /** The same for a main class among the tests, which runs the grader in its own way. */
+  public static ProcessBuilder process(Class<?> main, String... arguments) {
+    return process(BuiltKit.WITH_TESTS, main, arguments);
+  }
+
+  private static ProcessBuilder process(String classPath, Class<?> main, String[] arguments) {
+    List<String> options = new ArrayList<>(Cache.LAB.options()); // its class path starts alike
     options.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    List<String> command =
-        Jvm.command(options, classPathPrefix + BuiltKit.CLASS_PATH, GraderCommand.class);
+    List<String> command = Jvm.command(options, classPath, main);
     command.addAll(List.of(arguments));
     ProcessBuilder builder = ChildProcess.of(command);
     // Set by make and build/grade: the user's folder, the launcher and the typed variables.

@@ -19,8 +19,6 @@ import labkit.grader.ResultsFolder;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.ScriptedMachine.Run;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.runner.ChildProcess;
-import labkit.workers.Jvm;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.function.Failable;
 import org.junit.jupiter.api.BeforeEach;
@@ -135,8 +133,10 @@ class OverlappingCommandsTest extends GradingTestBase {
 
   @Test
   void aKilledGraderLeavesNoLock() throws Exception {
-    String classPath = System.getProperty("java.class.path");
-    Process stuck = ChildProcess.of(stuckGrader(classPath)).redirectErrorStream(true).start();
+    Process stuck =
+        GradeCommand.process(StuckGrader.class, arguments(out, 0))
+            .redirectErrorStream(true)
+            .start();
     try {
       assertThat(stuck.inputReader().lines().anyMatch(StuckGrader.STUCK::equals)).isTrue();
     } finally {
@@ -145,13 +145,6 @@ class OverlappingCommandsTest extends GradingTestBase {
     machine = ScriptedUploads.newMachine();
 
     assertThat(run().combined()).contains("3 graded").endsWith("status 0");
-  }
-
-  private List<String> stuckGrader(String classPath) {
-    List<String> command =
-        Jvm.command(List.of("-XX:TieredStopAtLevel=1"), classPath, StuckGrader.class);
-    command.addAll(List.of(arguments(out, 0)));
-    return command;
   }
 
   /** Hangs in its first run, with both kinds of lock. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import labkit.runner.ShellCommand;
+import labkit.sandbox.Sandbox;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,7 @@ class ReplayTest extends GradingTestBase {
 
   @Test
   void usesTheRaftThatCounted() throws Exception {
+    machine = GradeCommand.compilingInProcess(Sandbox::forOwnCode);
     out = folder.resolve("Ada's R&D grades");
     writePlan(
         """
@@ -42,7 +44,7 @@ class ReplayTest extends GradingTestBase {
         .contains("gave up", TEST + " failed with SEED=");
     String command = grade("replay", out.toString(), "ada", TEST, "1", "--command").out().strip();
 
-    assertThat(ShellCommand.run(command).text())
+    assertThat(ShellCommand.run("export VIS_ENABLE=never; " + command).text())
         .contains(graded.lines().findFirst().orElseThrow(), "replay: make ");
   }
 }

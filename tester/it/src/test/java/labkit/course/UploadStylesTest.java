@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -15,8 +14,6 @@ import labkit.course.GradeCommand.Output;
 import labkit.course.results.ClassResults;
 import labkit.course.uploads.SampleUploads;
 import labkit.grader.grades.SubmissionResult;
-import labkit.runner.ChildProcess;
-import labkit.workers.Jvm;
 import mutants.SolutionSources;
 import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,13 +42,7 @@ class UploadStylesTest extends GradingTestBase {
   @ValueSource(strings = {"C", "tr_TR.UTF-8"})
   @Sampled("\\bC\\b")
   void givesTheSameIdsAndGradesInEveryLocale(String locale) throws Exception {
-    List<String> command =
-        Jvm.command(
-            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
-            System.getProperty("java.class.path"),
-            ScriptedGrader.class);
-    command.addAll(List.of(arguments(out, 0)));
-    ProcessBuilder grader = ChildProcess.of(command);
+    ProcessBuilder grader = GradeCommand.process(ScriptedGrader.class, arguments(out, 0));
     grader.environment().put("LC_ALL", locale);
 
     Output output = GradeCommand.run(grader, folder);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import labkit.Sampled;
 import labkit.course.GradeCommand;
 import labkit.runner.ShellCommand;
+import labkit.sandbox.Sandbox;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,11 @@ class LabTestCheckTest {
     Files.delete(solution.resolve(missing));
 
     GradeCommand.Output byGrader =
-        GradeCommand.runInProcess("check", "--isolation=none", solution.toString());
+        GradeCommand.runInProcess(
+            GradeCommand.compilingInProcess(Sandbox::forOwnCode),
+            "check",
+            "--isolation=none",
+            solution.toString());
     ShellCommand.Result byMake =
         ShellCommand.run("make SOLUTION=" + solution + " check-submission");
 

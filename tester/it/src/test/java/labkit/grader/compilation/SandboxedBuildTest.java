@@ -2,7 +2,6 @@ package labkit.grader.compilation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.files.FileTree;
+import labkit.grader.SampleSettings;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.WorkingCopy;
@@ -29,7 +29,7 @@ class SandboxedBuildTest {
 
   private final List<String> notes = new ArrayList<>();
 
-  private Optional<Build.Rejection> compile(String broken) throws IOException {
+  private Optional<Build.Rejection> compile(String broken) throws Exception {
     for (String name : List.of("kvsrv", "raft", "rsm", "kvraft")) {
       String text = "package " + name + "; class A {" + (name.equals(broken) ? "" : "}");
       Files.writeString(FileTree.withParents(folder.resolve("src", name, "A.java")), text);
@@ -40,7 +40,7 @@ class SandboxedBuildTest {
     try (Sandbox sandbox = Sandboxes.withoutVerifier()) {
       SandboxedBuild build =
           new SandboxedBuild(
-              KitClasses.open(ProjectLayout.CURRENT),
+              SampleSettings.open().kit(),
               sandbox,
               new SandboxedBuild.Request(
                   submission,
@@ -63,7 +63,7 @@ class SandboxedBuildTest {
   }
 
   @Test
-  void skipsLabsThatNeedABrokenPackage() throws IOException {
+  void skipsLabsThatNeedABrokenPackage() throws Exception {
     assertThat(compile("rsm")).isEmpty();
     assertThat(notes)
         .singleElement()
@@ -75,7 +75,7 @@ class SandboxedBuildTest {
   }
 
   @Test
-  void compilesLabsThatDoNotNeedABrokenPackage() throws IOException {
+  void compilesLabsThatDoNotNeedABrokenPackage() throws Exception {
     assertThat(compile("kvsrv")).isEmpty();
     assertThat(notes)
         .singleElement()
