@@ -12,7 +12,6 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.TestList;
-import mutants.LabSweep.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,12 +92,12 @@ class DefaultPlanTest {
   @Tag("long")
   void aTestThatPassesWithoutItsPartHasAFloor(String implemented, String missing, String lab)
       throws IOException {
+    List<String> tests = testsWithoutFloor(missing);
     assertNonePasses(
-        LabSweep.run(
+        LabSweep.runWithoutExplanations(
             PartialSolutions.implementedThrough(implemented),
             List.of(lab),
-            testsWithoutFloor(missing)::contains,
-            Seeds.through(1)));
+            test -> tests.contains(test) && !TestName.of(test).isExploration()));
   }
 
   @ParameterizedTest
@@ -117,11 +116,10 @@ class DefaultPlanTest {
   void anyKindOfTestThatPassesWithoutItsPartHasAFloor(
       String implemented, String missing, String labs) throws IOException {
     assertNonePasses(
-        LabSweep.runWithExplorations(
+        LabSweep.runWithoutExplanations(
             PartialSolutions.implementedThrough(implemented),
             List.of(labs.split(" ", -1)),
-            testsWithoutFloor(missing)::contains,
-            Seeds.through(1)));
+            testsWithoutFloor(missing)::contains));
   }
 
   private static List<String> testsWithoutFloor(String part) throws IOException {

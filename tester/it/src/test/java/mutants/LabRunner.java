@@ -28,6 +28,36 @@ public final class LabRunner {
     List<String> arguments = new ArrayList<>(List.of("-target", lab.name()));
     arguments.addAll(List.of(flags));
     arguments.addAll(List.of("-run", tests, lab.testClass()));
+    return run(classPath, arguments);
+  }
+
+  /**
+   * Does what {@code make SIM=1 SEED=1} does for a solution, with this JVM's warm compiler, and
+   * returns the output. This JVM mistakes the reference's classes for the kit's, and so does not
+   * wrap their executor tasks. A test of what those throw must use make.
+   *
+   * @param target a make target, such as raft1
+   * @param page where to write the timeline
+   * @param flags must select a test or a script
+   */
+  public static String replay(PatchedSolution solution, String target, Path page, String... flags) {
+    Lab lab = Catalog.lab(target);
+    List<String> arguments = new ArrayList<>(List.of(flags));
+    Lab tested = arguments.contains("-script") ? lab.withScriptTestClass().orElseThrow() : lab;
+    arguments.addAll(
+        List.of(
+            "-sim",
+            "-seed=1",
+            "-target",
+            target,
+            "-vis-file",
+            page.toString(),
+            tested.testClass()));
+    return String.join(
+        "\n", run(BuiltKit.overriddenBy(solution.compileForReports(lab)), arguments));
+  }
+
+  private static List<String> run(String classPath, List<String> arguments) {
     InProcessRunner runner = new InProcessRunner(classPath, Map.of(), arguments);
     Failable.run(runner::run);
     return runner.output().lines().toList();

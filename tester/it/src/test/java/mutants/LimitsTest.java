@@ -123,7 +123,7 @@ class LimitsTest {
         .with(template.detector());
   }
 
-  static TaskResult run(PatchedSolution solution) {
+  private static TaskResult run(PatchedSolution solution) {
     return run(solution.compile(), solution.detector());
   }
 

@@ -12,6 +12,8 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.Requirement;
 import labkit.Sampled;
+import labkit.engine.Machine;
+import labkit.engine.Runner;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.PlannedTest;
@@ -97,19 +99,24 @@ class MitOnlyTest {
             .toList();
     Lab lab = tests.lab(mitTests.getFirst());
 
-    List<String> failures = new ArrayList<>();
-    try (SimulationWorker worker =
-        new SimulationWorker(Optional.of(solution.compile()), lab.testClass())) {
+    Optional<Path> classes = Optional.of(solution.compile());
+    // The extra test is often in the same class, and then gets the same worker.
+    try (Runner runner = Runner.alone(Machine.LOCAL)) {
+      SimulationWorker worker = new SimulationWorker(runner, classes, lab.testClass());
+      List<String> failures = new ArrayList<>();
       for (String test : mitTests) {
         TaskResult result = worker.run(test, 1);
         if (result.isFailure()) {
           failures.add(test + ": " + result.requireFailure().reason());
         }
       }
-    }
+      TaskResult extra =
+          new SimulationWorker(runner, classes, detector.lab().testClassOf(detector.test()))
+              .run(detector.test(), detector.seed());
 
-    assertThat(failures).isEmpty();
-    assertThat(LimitsTest.complaints(LimitsTest.run(solution))).isNotEmpty();
+      assertThat(failures).isEmpty();
+      assertThat(LimitsTest.complaints(extra)).isNotEmpty();
+    }
   }
 
   private static PatchedSolution solutionFor(Dagger dagger) throws IOException {

@@ -6,15 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.Sampled;
+import labkit.engine.Machine;
+import labkit.engine.Runner;
 import labkit.events.Headlines;
+import labkit.events.MessageDetail;
 import labkit.events.ViolationKind;
 import labkit.report.Screen;
 import labkit.usercode.ClassList;
+import labkit.verdict.WantedFiles;
+import labkit.verdict.WantedFiles.TimelinePolicy;
+import labkit.verdict.WorkerSetup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,7 +156,7 @@ class ReportsTest {
         mutant(BaseSolution.REFERENCE, bug, "kvraft1", "TestBasic4B").with(wrapper);
     Path classes = mutant.compileIn(folder);
 
-    assertThat(causeIn(report(classes, mutant.detector())))
+    assertThat(causeIn(log(classes, mutant.detector())))
         .isEqualTo(ViolationKind.NO_REPLY_AFTER_APPLYING);
   }
 
@@ -202,7 +209,9 @@ class ReportsTest {
 
   @Test
   void savedScriptNamesTheLabOfAnIncludedTest() throws IOException {
-    assertThat(probedLog(Catalog.mutant("given-up-means-done")))
+    PatchedSolution mutant = Catalog.mutant("given-up-means-done");
+
+    assertThat(logOf(report(mutant.compile(), mutant.detector())))
         .anyMatch(it -> it.matches("# +script: .* rsm1"));
   }
 
@@ -256,8 +265,20 @@ class ReportsTest {
     return log(classes, mutant.detector());
   }
 
-  private static List<String> log(Path classes, Detector detector) throws IOException {
-    return logOf(report(classes, detector));
+  /** Traces the run at the first attempt and does not minimize it, which saves most reruns. */
+  private List<String> log(Path classes, Detector detector) throws IOException {
+    WantedFiles files =
+        new WantedFiles(
+            TimelinePolicy.FAILED, folder.resolve("run.html").toString(), MessageDetail.SHORT);
+    WorkerSetup setup =
+        WorkerSetup.forSweep(detector.lab().testClass(), SimulationWorker.SIMULATION)
+            .forKnownFailure(
+                Duration.ofMillis(SimulationWorker.SIMULATION.hangTimeoutMillis()), files);
+    try (var worker =
+        new SimulationWorker(Runner.alone(Machine.LOCAL), Optional.of(classes), setup)) {
+      assertThat(worker.run(detector.test(), detector.seed()).isFailure()).isTrue();
+    }
+    return Files.readAllLines(folder.resolve("run.log"));
   }
 
   private static List<String> logOf(List<String> report) throws IOException {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.solution.AllowList;
 import labkit.solution.Verifier;
@@ -101,6 +102,12 @@ public record PatchedSolution(
             detector.lab(),
             COPIES.resolve(detector.lab().name()).resolve(title),
             classes -> Verifier.verify(AllowList.read(ProjectLayout.CURRENT), classes)));
+  }
+
+  /** Compiles one lab's packages as a student's build does, so that a report can quote them. */
+  Path compileForReports(Lab lab) {
+    Path copy = COPIES.resolve(lab.name()).resolve(title);
+    return Failable.get(() -> SolutionSources.compileForLab(sources(), lab, copy, _ -> List.of()));
   }
 
   /** Writes the source files, and returns their paths. */

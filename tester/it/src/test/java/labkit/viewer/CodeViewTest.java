@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.ProjectLayout;
-import labkit.files.FileTree;
 import labkit.runner.ShellCommand;
+import mutants.LabRunner;
 import mutants.Patch;
 import mutants.PatchedSolution;
 import org.junit.jupiter.api.Tag;
@@ -116,26 +116,26 @@ class CodeViewTest extends BrowserTest {
                   stateMachine.restore(image.state());\
               """));
 
-  private static String replay(String name, List<Patch> bug, String arguments) throws Exception {
-    String printed = openPage(name, bug, arguments);
-    browser().clickOn("#go-to-code");
-    browser().frame();
+  private Path page() {
+    return folder.resolve("page.html");
+  }
+
+  /** Runs a test or a script, opens its page, and returns what the run has printed. */
+  private String openPage(String name, List<Patch> bug, String target, String... flags) {
+    String printed =
+        LabRunner.replay(PatchedSolution.ofReference(name, bug), target, page(), flags);
+    openPageOf(printed);
     return printed;
   }
 
-  private static String openPage(String name, List<Patch> bug, String arguments) throws Exception {
-    Path folder = Path.of("target", "code-view-test", name);
-    FileTree.delete(folder);
-    Path sources = folder.resolve("src");
-    Path page = folder.resolve("page.html");
-    PatchedSolution.ofReference(name, bug).write(sources);
-    String printed =
-        ShellCommand.run(
-                "make SIM=1 SEED=1 SOLUTION=%s VIS_FILE=%s %s".formatted(sources, page, arguments))
-            .text();
-    assertThat(page).as(printed).exists();
-    browser().open(page, WIDTH, HEIGHT);
-    return printed;
+  private void openPageOf(String printed) {
+    assertThat(page()).as(printed).exists();
+    browser().open(page(), WIDTH, HEIGHT);
+  }
+
+  private static void goToCode() {
+    browser().clickOn("#go-to-code");
+    browser().frame();
   }
 
   private static void follow(String selector) {
@@ -160,8 +160,16 @@ class CodeViewTest extends BrowserTest {
 
   @Test
   void followsAReplyToTheLineThatHandedItOver() throws Exception {
+    Path sources = folder.resolve("src");
+    PatchedSolution.ofReference("waiter-per-clerk", WAITER_PER_CLERK).write(sources);
+    // This test goes through make, which has to supply the sources that the view shows.
     String printed =
-        replay("waiter-per-clerk", WAITER_PER_CLERK, "RUN='-run TestTorturePuts4B' torture4");
+        ShellCommand.run(
+                "make SIM=1 SEED=1 SOLUTION=%s VIS_FILE=%s RUN='-run TestTorturePuts4B' torture4"
+                    .formatted(sources, page()))
+            .text();
+    openPageOf(printed);
+    goToCode();
     assertThat(printed).containsOnlyOnce("seed 1: Fatal: ");
     assertThat(textOf("code-title")).startsWith("Clerk.get ");
 
@@ -201,7 +209,7 @@ class CodeViewTest extends BrowserTest {
     String sleep = "Thread.sleep(TICK_MS);";
     String throwing = "java.util.Objects.checkIndex(TICK_MS, 0);";
     List<Patch> bug = List.of(new Patch("raft/Ticker.java", sleep, sleep + "\n" + throwing));
-    openPage("exception", bug, "RUN='-run TestInitialElection3A' raft1");
+    openPage("exception", bug, "raft1", "-run", "TestInitialElection3A");
 
     assertThat(text("document.body.dataset.view")).isEqualTo("code");
     assertThat(currentLine()).isEqualTo(throwing);
@@ -240,7 +248,8 @@ class CodeViewTest extends BrowserTest {
         List.of(
             new Patch("kvraft/KvServer.java", put, put + "\npassGate();"),
             new Patch("kvraft/KvServer.java", "private GetReply doGet(", leak));
-    replay("held-lock", bug, "SCRIPT=duplicate-put kvraft1");
+    openPage("held-lock", bug, "kvraft1", "-script", "duplicate-put");
+    goToCode();
 
     assertThat(currentLine()).isEqualTo("gate.lock(); // blocks");
     assertThat(texts("#code .current .end")).singleElement().asString().contains("for a lock");
@@ -256,7 +265,11 @@ class CodeViewTest extends BrowserTest {
     String delivery =
         "waiter.result.complete(waiter.id == op.id() ? new Done(value) : new WrongLeader());";
     openPage(
-        "hang", List.of(new Patch("rsm/Rsm.java", delivery, "")), "SCRIPT=" + script + " rsm1");
+        "hang",
+        List.of(new Patch("rsm/Rsm.java", delivery, "")),
+        "rsm1",
+        "-script",
+        script.toString());
 
     assertThat(textOf("finding")).contains("submit(lost) to server 0");
     assertThat(texts("#calls .wrong")).singleElement().asString().contains("submit(lost)");
@@ -264,7 +277,7 @@ class CodeViewTest extends BrowserTest {
 
   @Test
   void aPassingScriptOffersTheHandlerOfEachAttemptThatCounted() throws Exception {
-    openPage("passing", List.of(), "VIS_ENABLE=always SCRIPT=duplicate-put kvraft1");
+    openPage("passing", List.of(), "kvraft1", "-vis", "always", "-script", "duplicate-put");
     press("c");
 
     // The first Put, the one whose reply is lost, and its retry.
@@ -323,10 +336,13 @@ class CodeViewTest extends BrowserTest {
   @Test
   void followsAnIndexAcrossARestartToTheLineThatSavedIt() throws Exception {
     String report =
-        replay(
+        openPage(
             "index-stored-as-text",
             INDEX_STORED_AS_TEXT,
-            "RUN='-run TestContractSnapshotIndex4C' rsm1");
+            "rsm1",
+            "-run",
+            "TestContractSnapshotIndex4C");
+    goToCode();
     assertThat(report).containsPattern("return result.get.*\n.*the failing call waits here");
     assertThat(textOf("code-title")).startsWith("Rsm.awaitResult ").contains(" on S");
     browser()

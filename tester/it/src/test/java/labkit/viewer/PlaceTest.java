@@ -7,7 +7,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.files.FileTree;
-import labkit.runner.ShellCommand;
+import mutants.LabRunner;
 import mutants.Patch;
 import mutants.PatchedSolution;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,12 +62,8 @@ class PlaceTest extends BrowserTest {
   @BeforeAll
   static void record() throws Exception {
     FileTree.delete(FOLDER);
-    PatchedSolution.ofReference("places", HANG).write(FOLDER.resolve("src"));
-    String printed =
-        ShellCommand.run(
-                "make SIM=1 SEED=1 SOLUTION=%s/src VIS_FILE=%s SCRIPT=duplicate-put kvraft1"
-                    .formatted(FOLDER, PAGE))
-            .text();
+    PatchedSolution solution = PatchedSolution.ofReference("places", HANG);
+    String printed = LabRunner.replay(solution, "kvraft1", PAGE, "-script", "duplicate-put");
     assertThat(PAGE).as(printed).exists();
   }
 
