@@ -12,6 +12,7 @@ import labkit.ProjectLayout;
 import labkit.files.FileTree;
 import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +22,15 @@ class AllTargetTest {
 
   private static final ProjectLayout PROJECT = ProjectLayout.CURRENT;
 
+  /** Shared, so that each lab is compiled once. */
+  @TempDir private static Path labs3And4;
+
   @TempDir private Path solution;
+
+  @BeforeAll
+  static void writeLabs3And4() throws IOException {
+    SolutionSources.writePackages(labs3And4, "raft", "rsm", "kvraft");
+  }
 
   @Test
   void runsEveryLabOnTheReference() throws IOException {
@@ -51,10 +60,9 @@ class AllTargetTest {
   @Test
   @Tag("long")
   void skipsALabInWhichThePatternSelectsNoTest() throws Exception {
-    SolutionSources.writePackages(solution, "raft", "rsm", "kvraft");
 
     ShellCommand.Result some =
-        ShellCommand.run("make SOLUTION='%s' RUN='-run TestBasic4A' all".formatted(solution));
+        ShellCommand.run("make SOLUTION='%s' RUN='-run TestBasic4A' all".formatted(labs3And4));
 
     assertThat(some.text())
         .contains("skipping raft1", "--- PASS: TestBasic4A")
@@ -65,8 +73,8 @@ class AllTargetTest {
   @Test
   @Tag("long")
   void aPatternMustSelectATestInSomeLabAndInEachNamedLab() throws Exception {
-    SolutionSources.writePackages(solution, "raft", "rsm", "kvraft");
-    String make = "make SOLUTION='%s' ".formatted(solution);
+
+    String make = "make SOLUTION='%s' ".formatted(labs3And4);
 
     for (String arguments : List.of("RUN='-skip .' all", "RUN='-run TestBasic4A' raft1 rsm1")) {
       ShellCommand.Result none = ShellCommand.run(make + arguments);

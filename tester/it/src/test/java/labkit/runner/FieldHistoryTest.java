@@ -120,21 +120,19 @@ class FieldHistoryTest {
     "SOLUTION=src/test/fixtures/executors raft1 -run TestPersist13C",
     "production -run TestTransfer6B"
   })
-  @Sampled("kvraft1")
-  void namesTheRpcBehindACommitInEveryStyle(String arguments) throws Exception {
-    ShellCommand.Result result = run("RACE=1 FIELD=all " + arguments);
+  @Sampled("production")
+  void namesTheRpcBehindACommitInEveryStyleAndLeavesEveryEventAsItWas(String arguments)
+      throws Exception {
+    String command = "RACE=1 VIS_ENABLE=always " + arguments;
+    run(command);
+    List<String> plain = events();
+
+    ShellCommand.Result result = run(command + " FIELD=all");
+
     assertThat(result.status()).as(result.text()).isZero();
     assertThat(log().lines().filter(line -> line.matches(".*\\.(commit|match)Index\\b.*")))
         .anyMatch(line -> line.contains("handling appendEntries #"))
         .anyMatch(line -> line.contains("reply to appendEntries #"));
-  }
-
-  @Test
-  void theHooksLeaveEveryEventAsItWas() throws Exception {
-    String command = "RACE=1 VIS_ENABLE=always production -run TestTransfer6B";
-    run(command);
-    List<String> plain = events();
-    run(command + " FIELD=all");
     assertThat(log()).contains(" change 1: ");
     assertThat(events()).isNotEmpty().isEqualTo(plain);
   }
