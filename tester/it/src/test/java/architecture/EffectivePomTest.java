@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -45,14 +47,44 @@ class EffectivePomTest {
   /** In the order of the build. */
   private static List<PomModule> modules;
 
-  private record PomModule(Path sources, Path testSources, Path folder) {
+  private record PomModule(
+      Path sources, Path testSources, Path folder, boolean hasCompilerArguments) {
 
     static PomModule of(Element project) {
       Element build = child(project, "build");
       return new PomModule(
           path(build, "sourceDirectory"),
           path(build, "testSourceDirectory"),
-          path(build, "directory"));
+          path(build, "directory"),
+          build.getElementsByTagName("compilerArgs").getLength() > 0);
+    }
+
+    /**
+     * Gives the module its classes. If Maven has just compiled the same files in the same way,
+     * doing so again would show nothing new.
+     *
+     * @param execution the folder in which Maven lists the files that it has compiled
+     */
+    void build(Path root, String scope, String classes, String execution) throws IOException {
+      if (!Files.isDirectory(root)) {
+        return;
+      }
+      List<String> files =
+          FileTree.files(root).stream()
+              .filter(file -> file.getFileName().toString().matches("[^.].*\\.java"))
+              .map(Path::toString)
+              .toList();
+      Path built = Path.of("target", "modules").resolve(folder.getFileName());
+      Path inputs =
+          built.resolve("maven-status/maven-compiler-plugin/" + execution + "/inputFiles.lst");
+      if (!hasCompilerArguments
+          && Files.exists(inputs)
+          && Set.copyOf(Files.readAllLines(inputs)).equals(Set.copyOf(files))) {
+        FileTree.copy(
+            built.resolve(classes), folder.resolve(classes), StandardCopyOption.REPLACE_EXISTING);
+      } else {
+        compile(files, classPath(scope), folder.resolve(classes));
+      }
     }
 
     String classPath(String scope) throws IOException {
@@ -84,8 +116,8 @@ class EffectivePomTest {
     for (PomModule module : modules) {
       // Eclipse hides every module's tests from main code, even those of a compile dependency.
       assertThat(module.classPath("compile")).doesNotContain("test-classes");
-      compile(module.sources, module.classPath("compile"), module.folder.resolve("classes"));
-      compile(module.testSources, module.classPath("test"), module.folder.resolve("test-classes"));
+      module.build(module.sources, "compile", "classes", "compile/default-compile");
+      module.build(module.testSources, "test", "test-classes", "testCompile/default-testCompile");
     }
 
     // The labs' tests must run the reference, and use a skeleton only where there is none.
@@ -100,20 +132,15 @@ class EffectivePomTest {
         .doesNotHaveDuplicates();
   }
 
-  private static void compile(Path root, String classPath, Path classes) throws IOException {
-    if (!Files.isDirectory(root)) {
-      return;
-    }
+  private static void compile(List<String> files, String classPath, Path classes) {
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8"));
     arguments.addAll(List.of("-cp", classPath, "-d", classes.toString()));
-    FileTree.files(root).stream()
-        .filter(file -> file.getFileName().toString().matches("[^.].*\\.java"))
-        .forEach(file -> arguments.add(file.toString()));
+    arguments.addAll(files);
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     int status =
         ToolProvider.getSystemJavaCompiler()
             .run(null, messages, messages, arguments.toArray(String[]::new));
-    assertThat(status).as("%s%n%s", root, messages.toString(StandardCharsets.UTF_8)).isZero();
+    assertThat(status).as("%s%n%s", classes, messages.toString(StandardCharsets.UTF_8)).isZero();
   }
 
   private static String firstOnLabsClassPath(String file) throws IOException {
