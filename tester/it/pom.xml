@@ -141,7 +141,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>${it.forks}</forkCount>
+          <!-- A third JVM would fill some waits, but has to warm up its own compiler, grader and browser. -->
+          <forkCount>2</forkCount>
         </configuration>
         <executions>
           <execution>

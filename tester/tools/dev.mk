@@ -27,10 +27,11 @@ quick-tests: $(if $(LONG),jvm-caches)
 
 # Starting javac or a second simulator takes longer than most labs' tests. So one JVM compiles all the labs ahead of
 # their runs, which report any errors. The flags of ./lab would suit only a JVM that mostly waits.
+# With LONG=1, RunHashesTest makes the same runs of Lab 4, and checks their hashes too.
+QUICK_LABS := $(filter-out torture% $(if $(LONG),rsm1 kvraft1),$(LABS))
 quick-labs:
-	@$(BRIEF_JAVA) labkit.command.LabCommand class-path \
-	  $(filter-out torture%,$(LABS)) >/dev/null 2>&1 || true
-	@$(AGAIN) J=1 STYLES= simulated
+	@$(BRIEF_JAVA) labkit.command.LabCommand class-path $(QUICK_LABS) >/dev/null 2>&1 || true
+	@$(AGAIN) J=1 SEEDS=$(TEST_SEEDS) SEED= RUN= $(if $(LONG),$(QUICK_LABS),all)
 
 # Everything that the project can check.
 test-all:
@@ -97,11 +98,15 @@ format:
 	@$(MAVEN) -N spotless:apply
 	@sh tester/tools/biome/run format
 
+# Formatting every file takes long enough for the optimizing JIT compiler, if it starts late and inlines little.
+FORMATTER_JIT := $(addprefix -XX:,TieredStopAtLevel=4 FreqInlineSize=60 MaxInlineLevel=6 InlineSmallCode=600 \
+  Tier4InvocationThreshold=20000 Tier4MinInvocationThreshold=2500 Tier4CompileThreshold=60000)
+
 # Runs each tool even if another has failed.
 lint:
 	@status=0; \
 	  sh tester/tools/biome/run lint || status=1; \
-	  $(MAVEN) -N spotless:check || status=1; \
+	  MAVEN_OPTS="$$MAVEN_OPTS $(FORMATTER_JIT)" $(MAVEN) -N spotless:check || status=1; \
 	  sh tester/tools/lint/run || status=1; \
 	  exit $$status
 	@echo 'lint: no errors'
