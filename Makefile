@@ -39,7 +39,7 @@ test: quick-tests
 if_typed = $(if $(filter command override,$(origin $1)),$2)
 handout: target/kit.jar
 	@sh lab check-targets
-	@$(BRIEF_JAVA) labkit.handout.HandoutCommand "$(call if_typed,OUT,$$OUT)" "$${PARTS-}" \
+	@sh build/kit tool labkit.handout.HandoutCommand "$(call if_typed,OUT,$$OUT)" "$${PARTS-}" \
 	  "$(call if_typed,PLAN,$$PLAN)" "$(call if_typed,NAME,$$NAME)" "$(call if_typed,INTRO,$$INTRO)" \
 	  "$(call if_typed,REPO,$$REPO)"
 
