@@ -77,10 +77,8 @@ class FirstStepsTest {
   })
   @Sampled("] (parts=)?4,")
   void theFirstTestFailsAsDocumented(String parts, String test) throws IOException {
-    HandoutCopy handout = HandoutCopy.shared(parts).copy("first-steps-" + parts.replace(" ", ""));
-    if (parts.contains("4")) {
-      handout.withJvmCaches(); // other tests need the same ones
-    }
+    HandoutCopy handout =
+        HandoutCopy.shared(parts).copy("first-steps-" + parts.replace(" ", "")).withJvmCaches();
     String readme = Files.readString(handout.folder().resolve("README.md"));
     String command = firstCodeBlock(readme).getFirst();
     String failure = StringUtils.substringBetween(readme, "fails with `", "`");

@@ -20,12 +20,16 @@ import mutants.SolutionSources;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.concurrent.ConcurrentUtils;
 import org.apache.commons.lang3.concurrent.LazyInitializer;
+import org.apache.commons.lang3.function.Failable;
+import ownlab.KitCopy;
 
 /** A handout in its own folder, in which tests run commands as a student would. */
 public record HandoutCopy(Path folder) {
 
   /** The parent folder of all handouts that tests build. */
   private static final Path ROOT = Path.of("target", "handouts");
+
+  private static final Path KIT_JAR = Path.of("lib", "kit.jar");
 
   private static final Map<String, LazyInitializer<HandoutCopy>> SHARED = new ConcurrentHashMap<>();
 
@@ -102,17 +106,18 @@ public record HandoutCopy(Path folder) {
 
   /**
    * Adds the JVM caches that a student has after the first run, which halve the cost of a command.
-   * They are recorded once for each distinct kit.jar, and are valid only if the jars keep their
-   * modification times.
+   * They are recorded once for all handouts, and need the jars' original modification times.
    */
   public HandoutCopy withJvmCaches() {
-    String kit = run("cksum <lib/kit.jar").out().getFirst().replace(' ', '-');
-    HandoutCopy recorded = share("caches-" + kit, name -> copy(name).recordJvmCaches());
+    HandoutCopy recorded = share("caches", name -> shared("4").copy(name).recordJvmCaches());
+    Failable.run(
+        () -> BorrowedCaches.adopt(folder.resolve(KIT_JAR), recorded.folder.resolve(KIT_JAR)));
     shell(
         """
         for jar in '%1$s'/lib/*.jar; do touch -c -r "$jar" '%2$s/lib/'"${jar##*/}"; done &&
         mkdir -p '%2$s/target' &&
-        find '%1$s/target' -maxdepth 1 -type f -exec ln -f {} '%2$s/target' ';'
+        find '%1$s/target' -maxdepth 1 -type f ! -name kit.cksum -exec ln -f {} '%2$s/target' ';' &&
+        cksum <'%2$s/lib/kit.jar' >'%2$s/target/kit.cksum'
         """
             .formatted(recorded.folder, folder));
     return this;
@@ -219,6 +224,7 @@ public record HandoutCopy(Path folder) {
     if (Files.notExists(folder.resolve("target/lab.aot"))) {
       builder.environment().put("AOT", ""); // recording the caches would not pay off
     }
+    builder.environment().merge("MAVEN_OPTS", KitCopy.BRIEF_JVM, (own, more) -> own + " " + more);
     try {
       Path err = Files.createTempFile("handout", ".err");
       Process process = builder.redirectError(err.toFile()).start();

@@ -370,7 +370,8 @@ class HandoutTest {
 
   @Test
   void omitsLab4TargetsWithoutLab4AndShipsTheInstructorsOwnRaft() throws IOException {
-    HandoutCopy handout = HandoutCopy.build("lab3", "PARTS=3", "RAFT=src/skeleton/java");
+    HandoutCopy handout =
+        HandoutCopy.build("lab3", "PARTS=3", "RAFT=src/skeleton/java").withJvmCaches();
     assertThat(handout.run("make").out()).noneMatch(line -> line.contains("rsm1"));
     assertThat(handout.run("make rsm1").status()).isNotZero();
     for (String raft : List.of("", "RAFT=lib/raft.jar")) {

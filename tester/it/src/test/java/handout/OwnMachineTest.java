@@ -69,7 +69,7 @@ class OwnMachineTest {
 
   @Test
   void asksToRenameAFolderWithAColon() {
-    HandoutCopy handout = handout("2026:27");
+    HandoutCopy handout = handout("2026:27").withJvmCaches();
 
     for (String target : List.of("grade", "lab4")) {
       Output refused = handout.run("./lab " + target);

@@ -27,10 +27,7 @@ class PartsTest {
   @ValueSource(strings = {"1", "2", "3", "4", "5"})
   @Sampled(oneIn = 5)
   void skeletonFailsAndReferencePasses(String part) throws IOException {
-    HandoutCopy handout = HandoutCopy.shared(part).copy("parts-" + part);
-    if (part.equals("4")) {
-      handout.withJvmCaches(); // other tests need the same ones
-    }
+    HandoutCopy handout = HandoutCopy.shared(part).copy("parts-" + part).withJvmCaches();
     int labs = assertSkeletonFails(handout);
     assertThat(assertReferencePasses(handout, RUN_FIRST_TESTS, labs))
         .filteredOn(line -> line.startsWith("ok  \t"))

@@ -1,7 +1,9 @@
 package ownlab;
 
+import handout.BorrowedCaches;
 import java.io.IOException;
 import java.nio.file.Path;
+import labkit.KitJar;
 import labkit.runner.ShellCommand;
 
 /** A copy of this repository, in which a test adds a lab as an instructor would. */
@@ -12,9 +14,13 @@ public record KitCopy(Path folder) {
   private static final String BUILT =
       "target/kit.* target/*.jar* target/modules/*/classes $(ls -d target/grader/test* target/*.aot target/simulated.classes 2>/dev/null)";
 
-  /** Otherwise a new contract makes Maven compile every module again. */
-  private static final String ONLY_CHANGED_FILES =
-      "export MAVEN_OPTS=\"$MAVEN_OPTS -Dmaven.compiler.useIncrementalCompilation=false\"; ";
+  /** Options for a handout's Maven, whose optimizing JIT compiler would double its CPU time. */
+  public static final String BRIEF_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+
+  /** Without the property, a new contract makes Maven compile every module again. */
+  private static final String MAVEN_OPTIONS =
+      "export MAVEN_OPTS=\"$MAVEN_OPTS %s -Dmaven.compiler.useIncrementalCompilation=false\"; "
+          .formatted(BRIEF_JVM);
 
   /** Copies the sources, the built kit and its JVM caches, which need the files' exact times. */
   public static KitCopy create(Path folder) throws IOException, InterruptedException {
@@ -32,7 +38,12 @@ public record KitCopy(Path folder) {
     return new KitCopy(folder);
   }
 
+  /** Keeps using the copied JVM caches after a build that has only added contracts or scripts. */
+  public void keepJvmCaches() throws IOException {
+    BorrowedCaches.adopt(folder.resolve(KitJar.path()), KitJar.path());
+  }
+
   public ShellCommand.Result run(String command) throws IOException, InterruptedException {
-    return ShellCommand.runIn(folder, ONLY_CHANGED_FILES + command);
+    return ShellCommand.runIn(folder, MAVEN_OPTIONS + command);
   }
 }

@@ -93,7 +93,9 @@ class OwnLabTest {
     Path errors = folder.resolve("errors");
     // A second worker would take longer to start than these sweeps take.
     String command = "J=1 %s 2>'%s'".formatted(step.command(), errors);
-    String text = new KitCopy(folder).run(command).text();
+    KitCopy kit = new KitCopy(folder);
+    String text = kit.run(command).text();
+    kit.keepJvmCaches(); // the first command adds the lab's contract to the kit
     assertThat(PrintedLines.matches(step.expectedOutput(), text.lines().toList()))
         .as(
             "line %d of %s does not match the output of %s:\n%s%s",

@@ -109,11 +109,7 @@ class AdaptedLabTest {
 
   @Test
   void feedbackCanLeaveOutTheSuspectLinesAndNeverReplaysAWithheldTest() throws Exception {
-    GradedClass copy = GradedClass.get().copy("no-suspects");
-    JsonObject plan = copy.plan();
-    plan.getAsJsonObject("changes").addProperty("suspectLines", false);
-
-    GradedClass graded = GradedClass.grade(copy.folder(), plan);
+    GradedClass graded = GradedClass.regraded();
     Instructor.run("build/grade reveal '%s' --key '%s'".formatted(graded.out(), Instructor.KEY));
 
     assertThat(GradedClass.get().feedback(LATE)).content().contains("Suspect lines");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static semester.GradedClass.RIGHT;
 import static semester.GradedClass.SHARING;
 
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,11 +47,7 @@ class AuditTest {
 
   @Test
   void withoutTheAuditThoseServersEarnTheirPointsAndEveryCommandSaysSo() throws Exception {
-    GradedClass copy = GradedClass.get().copy("unaudited");
-    JsonObject plan = copy.plan();
-    plan.addProperty("audit", "none");
-
-    GradedClass graded = GradedClass.grade(copy.folder(), plan);
+    GradedClass graded = GradedClass.regraded();
 
     assertThat(graded.result(SHARING).points()).hasValue(graded.result(RIGHT).maxPoints() - 1);
     assertThat(graded.output().text()).contains("not audited");

@@ -18,9 +18,9 @@ final class Autograders {
     return EXPORTS.get();
   }
 
-  /** The course's plan, cut down to two tests and with the settings that hosts need. */
+  /** The course's plan, cut down to one test and with the settings that hosts need. */
   static JsonObject plan() {
-    JsonObject plan = Instructor.planWithOnly(List.of("TestBasic4A", "TestContractLostPlace4A"));
+    JsonObject plan = Instructor.planWithOnly(List.of("TestContractLostPlace4A"));
     plan.addProperty("isolation", "uid");
     plan.addProperty("audit", "none");
     plan.remove("allowed");

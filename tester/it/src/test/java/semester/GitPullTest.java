@@ -15,11 +15,13 @@ import labkit.files.FileTree;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import ownlab.KitCopy;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import semester.TwoAssignmentsTest.Course;
 
 /** A student gets Lab 3, Lab 4 and a fixed test from a bare git repository. */
 @PartOfSemester
+@Execution(ExecutionMode.CONCURRENT)
 class GitPullTest {
 
   private static final String WITHHELD = "TestContractLostPlace4A";
@@ -45,9 +47,7 @@ class GitPullTest {
   private final Map<Path, String> work = new HashMap<>();
 
   GitPullTest(TestInfo test) throws Exception {
-    Path folder = Instructor.newFolder(test.getTestMethod().orElseThrow().getName());
-    Path kit = Files.createDirectory(folder.resolve("kit"));
-    course = new Course(KitCopy.copyOf(Instructor.KIT, kit));
+    course = new Course(Instructor.copyKit(test.getTestMethod().orElseThrow().getName()));
     origin = course.folder("../labs.git");
     student = course.folder("../ada");
   }
@@ -83,7 +83,7 @@ class GitPullTest {
     pull();
 
     assertThat(run("cd ../ada && make SIM=1 RUN='-run TestBasic4A' rsm1")).contains("RSM, fixed");
-    run("cd ../ada && make grade lab3");
+    run("cd ../ada && make J=1 grade lab3");
     assertThat(run("git -C ../ada status --porcelain")).isEmpty();
     assertThat(lab4Kb - lab3Kb).isLessThan(1000);
     assertThat(fixKb - lab4Kb).isLessThan(30);

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.course.reports.Exports;
+import labkit.course.reports.Exports.Format;
 import labkit.files.FileTree;
 import labkit.grader.grades.SubmissionResult;
 import labkit.runner.ShellCommand;
@@ -46,11 +48,26 @@ record GradedClass(Path folder, ShellCommand.Result output) {
           "TestSecret4A");
 
   private static final Step<GradedClass> GRADED = new Step<>(GradedClass::gradeAndExport);
+  private static final Step<GradedClass> REGRADED = new Step<>(GradedClass::regrade);
 
   /** Skips the calling test on a machine that has no sandbox. */
   static GradedClass get() throws IOException {
     Sandboxes.openOrSkip(Isolation.BOX).close();
     return GRADED.get();
+  }
+
+  /** A copy that was graded again, with neither the audit nor suspect lines in its plan. */
+  static GradedClass regraded() throws IOException {
+    get();
+    return REGRADED.get();
+  }
+
+  private static GradedClass regrade() throws Exception {
+    GradedClass copy = GRADED.get().copy("regraded");
+    JsonObject plan = copy.plan();
+    plan.addProperty("audit", "none");
+    plan.getAsJsonObject("changes").addProperty("suspectLines", false);
+    return grade(copy.folder(), plan);
   }
 
   private static GradedClass gradeAndExport() throws Exception {
@@ -65,8 +82,9 @@ record GradedClass(Path folder, ShellCommand.Result output) {
 
   /** Writes every export that has something for students, and fills in a gradebook. */
   void export() throws IOException, InterruptedException {
-    for (String format : List.of("gradescope", "prairielearn", "autolab", "junit")) {
-      Instructor.run("build/grade export %s '%s'".formatted(format, out()));
+    Instructor.run("build/grade export gradescope '%s'".formatted(out()));
+    for (Format format : List.of(Format.PRAIRIELEARN, Format.AUTOLAB, Format.JUNIT)) {
+      Exports.write(format, out()); // as that command would
     }
     Path roster = Files.writeString(folder.resolve("roster.csv"), "ID\nada\nbob\ncy\ndee\neve\n");
     Instructor.tryToRun("build/grade gradebook '%s' '%s'".formatted(out(), roster));
@@ -93,15 +111,15 @@ record GradedClass(Path folder, ShellCommand.Result output) {
     Instructor.edit(submission.resolve("rsm/Rsm.java"), text, replacement);
   }
 
-  /** Grades the submissions in a folder, or resumes. */
+  /** Grades the submissions in a folder, or resumes. A second job would only start more JVMs. */
   static GradedClass grade(Path folder, JsonObject plan) throws Exception {
-    Instructor.recordJvmCaches();
     Files.writeString(folder.resolve("plan.json"), plan.toString());
     ShellCommand.Result output =
         Instructor.tryToRun(
             "build/grade run --submissions '%1$s/submissions' --plan '%1$s/plan.json' --out '%1$s/out'"
                     .formatted(folder)
-                + " --key '%s' --public-seeds 3 --replay-budget 60".formatted(Instructor.KEY));
+                + " --key '%s' --jobs 1 --public-seeds 3 --replay-budget 60"
+                    .formatted(Instructor.KEY));
     assertThat(output.status()).as(output.text()).isLessThanOrEqualTo(1);
     return new GradedClass(folder, output);
   }
@@ -117,7 +135,7 @@ record GradedClass(Path folder, ShellCommand.Result output) {
     return folder.resolve("out");
   }
 
-  JsonObject plan() throws IOException {
+  private JsonObject plan() throws IOException {
     return Instructor.parse(Files.readString(folder.resolve("plan.json")));
   }
 

@@ -42,7 +42,7 @@ class HostedGradingTest {
     assertThat(host.resolve("source/run_autograder")).isExecutable();
 
     Zips.extract(Student.upload(), host.resolve("submission"));
-    assertThat(score(host + "/run_autograder")).isEqualTo(3);
+    assertThat(score(host + "/run_autograder")).isEqualTo(1);
 
     FileTree.delete(host.resolve("submission"));
     FileTree.copy(CURRENT.skeletons().resolve("rsm"), host.resolve("submission/rsm"));

@@ -28,6 +28,9 @@ final class Instructor {
   static final Path PLAN = KIT.resolve("grading/plan.json");
   static final Path KEY = KIT.resolve("grading/plan.json.key");
 
+  /** The private copy as it was after the handout. No command runs there, so it is safe to copy. */
+  private static final Path SPARE_KIT = SEMESTER.resolve("spare-kit");
+
   static final String NAME = "cs451-lab4";
   static final String INTRO = "# CS 451, Lab 4\n\nPart A is due on March 3. Work alone.\n";
 
@@ -48,8 +51,6 @@ final class Instructor {
   private static final Step<KitCopy> PRIVATE_KIT = new Step<>(Instructor::followTheAdvice);
   private static final Step<JsonObject> ADAPTED_PLAN = new Step<>(Instructor::writePlan);
   private static final Step<Path> HANDOUT = new Step<>(Instructor::buildHandout);
-
-  private static final Step<String> JVM_CACHES = new Step<>(() -> run("./lab record-caches"));
 
   private Instructor() {}
 
@@ -72,6 +73,7 @@ final class Instructor {
     append("build/lab-tests", "echo/TestHelper.java");
     KitCopy kit = new KitCopy(KIT);
     succeed(kit.run("make target/kit.jar"));
+    kit.keepJvmCaches();
     return kit;
   }
 
@@ -140,7 +142,7 @@ final class Instructor {
   }
 
   private static JsonObject writePlan() throws Exception {
-    run("build/grade plan --labs 4 --given --seeds 1");
+    succeed(PRIVATE_KIT.get().run("build/grade plan --labs 4 --given --seeds 1"));
     JsonObject plan = parse(Files.readString(PLAN));
     parse(PLAN_EDITS).asMap().forEach(plan::add);
     testsOf(plan.getAsJsonArray("parts").get(0)).stream()
@@ -159,13 +161,16 @@ final class Instructor {
     append("../our course.md", INTRO);
     String variables =
         "PLAN=grading/plan.json OUT=../handout INTRO='../our course.md' NAME=" + NAME;
-    assertThat(run("make handout PARTS=4 " + variables)).contains(NAME + ".zip");
+    assertThat(succeed(PRIVATE_KIT.get().run("make handout PARTS=4 " + variables)))
+        .contains(NAME + ".zip");
+    KitCopy.copyOf(KIT, Files.createDirectory(SPARE_KIT));
     return SEMESTER.resolve("handout").resolve(NAME);
   }
 
-  /** Call this before grading, which starts enough JVMs for the caches to pay off. */
-  static void recordJvmCaches() {
-    JVM_CACHES.get();
+  /** Copies the private kit, without its plans, into a new folder outside it. */
+  static KitCopy copyKit(String name) throws IOException, InterruptedException {
+    HANDOUT.get();
+    return KitCopy.copyOf(SPARE_KIT, Files.createDirectory(newFolder(name).resolve("kit")));
   }
 
   /** Their first {@code make handout}, before they have declared one of their messages private. */
@@ -205,6 +210,7 @@ final class Instructor {
   }
 
   static ShellCommand.Result tryToRun(String command) throws IOException, InterruptedException {
+    HANDOUT.get(); // which must have the private copy to itself
     return PRIVATE_KIT.get().run(command);
   }
 

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * A test class that uses the semester. These classes take turns on one thread, because they share
- * the semester's folders, while other tests use the time that its audits spend waiting.
+ * the semester's folders, while other tests use the time that its audits spend waiting. A class
+ * that works only in its own copy of the kit overrides the execution mode.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -31,13 +31,13 @@ final class Student {
     Path zip = Instructor.handout().resolveSibling(Instructor.NAME + ".zip");
     Path laptop = Instructor.newFolder("student");
     Zips.extract(zip, laptop);
-    return new HandoutCopy(FileTree.entries(laptop).getFirst()).withReference();
+    return new HandoutCopy(FileTree.entries(laptop).getFirst()).withJvmCaches().withReference();
   }
 
   private static Failure failAndReplay() throws IOException {
     HandoutCopy handout = FOLDER.get();
     writeLateRsm(handout.folder().resolve("src/main/java"), 5);
-    Output grade = handout.run("make grade");
+    Output grade = handout.run("make J=1 RUN='-run 4A' grade");
     String replay =
         grade.out().stream()
             .filter(line -> line.strip().startsWith("replay: "))

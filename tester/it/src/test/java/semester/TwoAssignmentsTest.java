@@ -15,10 +15,13 @@ import labkit.sandbox.Sandboxes;
 import mutants.SolutionSources;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import ownlab.KitCopy;
 
 /** An instructor grades two assignments in a row, and never names a key or a results folder. */
 @PartOfSemester
+@Execution(ExecutionMode.CONCURRENT)
 class TwoAssignmentsTest {
   private static final String ELECTION = "TestInitialElection3A";
   private static final String WITHHELD = "TestContractLostPlace4A";
@@ -26,7 +29,7 @@ class TwoAssignmentsTest {
   @Test
   void bothKeepTheirGradesAndSecrets() throws Exception {
     Sandboxes.openOrSkip(Isolation.BOX).close();
-    Course course = Course.create();
+    Course course = new Course(Instructor.copyKit("two-assignments"));
     course.gradeLab3WithAnOverlappingLateUpload();
     String lab3Grades = Files.readString(course.results("lab3").resolve("grades.csv"));
     assertThat(lab3Grades).contains("ada,GRADED,2.0", "bob,GRADED,0.0", "cy,GRADED,2.0");
@@ -36,14 +39,14 @@ class TwoAssignmentsTest {
     course.run("make handout PARTS=4");
     SolutionSources.writePackages(course.folder("../lab4/ada"), "rsm");
     assertThat(course.refuse("make grade SUBMISSIONS=../lab4")).contains("lab3, lab4");
-    course.run("make grade PLAN=lab4 SUBMISSIONS=../lab4");
+    course.run("make grade PLAN=lab4 SUBMISSIONS=../lab4 J=1");
     assertThat(course.results("lab3").resolve("grades.csv")).hasContent(lab3Grades);
 
     // Bob learns his seed, resubmits and appeals.
     course.run("build/grade reveal lab3");
     String revealed = course.revealedSeed("bob");
     course.submitSkeleton("../again/bob", "// Still to do.");
-    course.run("make grade PLAN=lab3 SUBMISSIONS=../again");
+    course.run("make grade PLAN=lab3 SUBMISSIONS=../again J=1");
     String appeal = course.run("build/grade replay lab3 bob %s 1".formatted(ELECTION));
     String secret = StringUtils.substringBetween(appeal, "failed with SEED=", "; open ");
     assertThat(secret).isNotNull().isNotEqualTo(revealed);
@@ -67,12 +70,6 @@ class TwoAssignmentsTest {
 
   /** A second copy of the instructor's kit, which has no plan yet. */
   record Course(KitCopy kit) {
-    static Course create() throws Exception {
-      Path kit = Files.createDirectory(Instructor.newFolder("two-assignments").resolve("kit"));
-      Instructor.recordJvmCaches();
-      return new Course(KitCopy.copyOf(Instructor.KIT, kit));
-    }
-
     void gradeLab3WithAnOverlappingLateUpload() throws Exception {
       writePlan("lab3", "", "{}", ELECTION, "TestReElection3A");
       SolutionSources.writePackages(folder("../lab3/ada"), "raft");
@@ -84,7 +81,7 @@ class TwoAssignmentsTest {
           """
           make grade SUBMISSIONS=../lab3 J=1 & class=$!
           while [ ! -e grading/lab3/marks/report.html ] && kill -0 $class; do sleep 0.1; done
-          make grade SUBMISSIONS=../late; late=$?
+          make grade SUBMISSIONS=../late J=1; late=$?
           wait $class; [ $late = 0 ]
           """);
     }
