@@ -11,18 +11,26 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import ownlab.KitCopy;
 
 /** Builds a copy of the kit whose reference Raft does not compile, with macOS's metadata files. */
 @Tag("long")
 @Tag("concurrent")
+@TestMethodOrder(OrderAnnotation.class)
 class BuildTest {
 
   private static final String BUILD = "make target/kit.jar";
   private static final String BUILD_NOTICE = "Building the kit";
+
+  private static final String ADDED_SCRIPT = "scripts/raft/added.play";
+  private static final String ADDED_SOURCE =
+      "tester/grading/src/main/java/labkit/grader/Added.java";
 
   @TempDir private static Path folder;
 
@@ -37,6 +45,8 @@ class BuildTest {
         List.of("src/main/java/raft", "tester/grading/src/main/java/labkit/grader")) {
       Files.writeString(folder.resolve(module).resolve("._package-info.java"), "\0\5Mac OS X");
     }
+    Files.writeString(folder.resolve(ADDED_SCRIPT), "elect S0\n");
+    Files.writeString(folder.resolve(ADDED_SOURCE), "package labkit.grader; class Added {}");
     Files.delete(folder.resolve("target/kit.jar"));
     concurrentBuilds = kit.run("{ %1$s & %1$s && wait $!; }".formatted(BUILD));
   }
@@ -62,6 +72,7 @@ class BuildTest {
   }
 
   @Test
+  @Order(Order.DEFAULT + 1) // a test after the failed build would have to build again
   void aContractCannotUseASolution() throws Exception {
     Path contract = folder.resolve("src/main/java/labrpc/Leak.java");
     Files.writeString(contract, "package labrpc; class Leak { kvsrv.KvServer server; }");
@@ -74,21 +85,17 @@ class BuildTest {
 
   @Test
   void noticesFilesThatWereDeletedOrReplacedByOlderOnes() throws Exception {
-    Path script = folder.resolve("scripts/raft/added.play");
-    Path source = folder.resolve("tester/grading/src/main/java/labkit/grader/Added.java");
-    Files.writeString(script, "elect S0\n");
-    Files.writeString(source, "package labkit.grader; class Added {}");
-    build();
-    assertThat(jarEntries()).contains("scripts/raft/added.play");
+    Path source = folder.resolve(ADDED_SOURCE);
+    assertThat(jarEntries()).contains(ADDED_SCRIPT);
 
-    Files.delete(script);
+    Files.delete(folder.resolve(ADDED_SCRIPT));
     Files.writeString(source, "package labkit.grader; class Added { class Older {} }");
     Files.setLastModifiedTime(source, FileTime.fromMillis(0));
     build();
 
     assertThat(jarEntries())
         .contains("labkit/grader/Added$Older.class")
-        .doesNotContain("scripts/raft/added.play");
+        .doesNotContain(ADDED_SCRIPT);
   }
 
   private static String build() throws IOException, InterruptedException {

@@ -70,10 +70,15 @@ class CloneTest {
   }
 
   @Test
-  void workflowPassesOnTheReference() throws IOException {
-    clone.withReference().withQuickPlan(256); // the semester has a full grade
+  void workflowPassesOnTheReferenceWhateverTheStudentsOwnTestsDo() throws IOException {
+    clone
+        .withReference()
+        .withQuickPlan(256) // the semester has a full grade
+        .withTest("rsm/BrokenTest.java", "package rsm; class BrokenTest { Missing it; }");
     for (String step : workflowSteps()) {
-      assertThat(clone.run(step).status()).as(step).isZero();
+      HandoutCopy.Output output = clone.run(step);
+      assertThat(output.status()).as("%s%n%s", step, output.text()).isZero();
+      assertThat(output.text()).doesNotContain("BrokenTest");
     }
   }
 

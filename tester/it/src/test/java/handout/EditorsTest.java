@@ -94,8 +94,8 @@ class EditorsTest {
         .containsPattern(",rsm,Rsm,\\d+,[1-9]");
   }
 
-  @Test
-  void mavenFindsTheApiDespiteAMirror(@TempDir Path mirror) throws IOException {
+  /** Has Maven write the class path to target/jars, for a user whose settings name a mirror. */
+  private static void assertMavenFindsTheApiDespite(Path mirror) throws IOException {
     Path settings =
         Files.writeString(
             mirror.resolve("settings.xml"),
@@ -106,17 +106,23 @@ class EditorsTest {
             """
                 .formatted(mirror.toUri()));
 
-    HandoutCopy.Output output = maven("-gs '%s' dependency:build-classpath".formatted(settings));
+    HandoutCopy.Output output =
+        maven(
+            "-gs '%s' test-compile dependency:build-classpath -Dmdep.outputFile=target/jars"
+                .formatted(settings));
 
-    assertThat(output.text()).contains("repository/raftlab/api/", "BUILD SUCCESS");
+    assertThat(output.text()).contains("BUILD SUCCESS");
+    assertThat(HANDOUT.folder().resolve("target/jars"))
+        .content()
+        .contains("repository/raftlab/api/");
   }
 
   /**
    * IntelliJ IDEA takes the class path from Maven, and the JVM's options from Surefire's argLine.
    */
   @Test
-  void intelliJStopsAtABreakpointAndPrintsMakesReport() throws Exception {
-    maven("test-compile dependency:build-classpath -Dmdep.outputFile=target/jars");
+  void intelliJStopsAtABreakpointAndPrintsMakesReport(@TempDir Path mirror) throws Exception {
+    assertMavenFindsTheApiDespite(mirror);
     Path target = HANDOUT.folder().resolve("target").toAbsolutePath();
     List<String> classPath =
         new ArrayList<>(List.of(target + "/test-classes", target + "/classes"));

@@ -26,6 +26,9 @@ class ExternalSolutionsTest {
 
   private static final String ELECTION = "SIM=1 SEED=1 RUN='-run TestInitialElection3A' raft1";
 
+  private static final String ELECTION_WITHOUT_REPORT =
+      "SEEDS=1-1 RUN='-run TestInitialElection3A' raft1";
+
   private static final HandoutCopy HANDOUT = HandoutCopy.shared().copy("solutions").withJvmCaches();
 
   // ---- Hostile solutions and variables
@@ -81,17 +84,6 @@ class ExternalSolutionsTest {
             .containsPattern("raft/Mine" + text.length() + ".java:1: error: refused: .*" + reason));
   }
 
-  @Test
-  void notesUseOfAKitLibraryOnce() throws IOException {
-    Path solution = writeReference("gson");
-    Files.writeString(
-        solution.resolve("raft/Mine.java"),
-        "package raft; import com.google.gson.Gson; class Mine {}");
-    assertThat(run(solution, "", ELECTION).err().lines())
-        .filteredOn(line -> line.matches("note: .* com.google.gson.Gson .*"))
-        .hasSize(1);
-  }
-
   // ---- Concurrent runs
 
   /** Each round edits the solution, so that it is compiled again. */
@@ -105,7 +97,7 @@ class ExternalSolutionsTest {
         right.resolve("raft/Edited.java"), "package raft; class Edited { int " + round + "; }");
     List<CompletableFuture<HandoutCopy.Output>> runs = new ArrayList<>();
     for (Path solution : List.of(right, wrong)) {
-      runs.add(CompletableFuture.supplyAsync(() -> run(solution, "", ELECTION)));
+      runs.add(CompletableFuture.supplyAsync(() -> run(solution, "", ELECTION_WITHOUT_REPORT)));
     }
     assertThat(runs.getFirst().join().out()).contains("PASS");
     assertThat(runs.getLast().join().out()).contains("FAIL");
@@ -114,7 +106,7 @@ class ExternalSolutionsTest {
   // ---- Libraries
 
   @Test
-  void aLibraryIsSimulatedAndNamedInTheReplay() throws IOException {
+  void aLibraryIsSimulatedAndNamedInTheReplayAndOneOfTheKitsGetsANote() throws IOException {
     Path folder = Files.createDirectories(HANDOUT.folder().resolve("target/library"));
     Path source = folder.resolve("Pause.java");
     Files.writeString(
@@ -137,9 +129,16 @@ class ExternalSolutionsTest {
 
     Path solution = writeReference("paused");
     edit(solution.resolve("raft/Ticker.java"), "Thread.sleep(TICK_MS)", "pauses.Pause.of(TICK_MS)");
+    Files.writeString(
+        solution.resolve("raft/Mine.java"),
+        "package raft; import com.google.gson.Gson; class Mine {}");
     String libs = "LIBS=target/library/pauses.jar ";
-    assertThat(run(solution, libs, ELECTION).out()).contains("PASS");
-    assertThat(run(solution, libs, "SEEDS=1-2 RUN='-run TestInitialElection3A' raft1").out())
+    HandoutCopy.Output output = run(solution, libs, ELECTION);
+    assertThat(output.out()).contains("PASS");
+    assertThat(output.err().lines())
+        .filteredOn(line -> line.matches("note: .* com.google.gson.Gson .*"))
+        .hasSize(1);
+    assertThat(run(solution, libs, "J=1 SEEDS=1-2 RUN='-run TestInitialElection3A' raft1").out())
         .contains("PASS"); // a sweep, which uses worker processes
 
     edit(solution.resolve("raft/Ticker.java"), "elapsedTicks++;", "");

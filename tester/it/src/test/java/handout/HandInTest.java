@@ -67,7 +67,7 @@ class HandInTest {
             .withSource("rsm/B.java", "package rsm; class B { rsm.log.index.Slot slot; }")
             .withSource("rsm/log/index/Slot.java", "package rsm.log.index; public class Slot {}");
 
-    assertThat(handout.run("make lab4").status()).isZero();
+    assertThat(handout.run("./lab lab4").status()).isZero();
 
     assertThat(Archive.read(handout.folder().resolve("target/handin/lab4.zip"), _ -> true).keySet())
         .contains("src/main/java/kvraft/store/Table.java", "src/main/java/rsm/log/index/Slot.java");

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LabProgramTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final String BASIC_TEST = "-run ^TestBasic4A$ rsm1";
 
   /** Shared by the tests that edit no source, so that the lab is compiled once. */
   private static final HandoutCopy UNEDITED = HandoutCopy.shared().copy("unedited").withJvmCaches();
@@ -109,28 +108,25 @@ class LabProgramTest {
   @ParameterizedTest
   @CsvSource({"make, 2", "./lab, 1"})
   @Sampled("lab,")
-  void makeAndLabRunTheSameTests(String command, int status) {
+  void makeAndLabRunTheSameTestsAndNoteAnEditedKitFile(String command, int status)
+      throws IOException {
+    HandoutCopy handout = HandoutCopy.shared().copy("edited").withJvmCaches();
+    Path contract = Path.of("src/main/java/raft/ApplyMsg.java");
+    String edited = Files.readString(contract) + "class Mine {}\n";
+    Files.writeString(handout.folder().resolve(contract), edited);
+
     HandoutCopy.Output output =
-        UNEDITED.run(command + " SIM=1 SEED=1 RUN='-run ^TestBasic4A$' rsm1");
+        handout.run(command + " SIM=1 SEED=1 RUN='-run ^TestBasic4A$' rsm1");
 
     assertThat(output.out()).contains("=== RUN   TestBasic4A", "FAIL");
     assertThat(output.status()).isEqualTo(status);
+    assertThat(output.err()).contains("note: " + contract + " ");
   }
 
   @Test
   void makeAndLabPrintTheSameHelp() {
     assertThat(UNEDITED.run("./lab help").out()).isEqualTo(UNEDITED.run("make").out());
     assertThat(UNEDITED.run("./lab rsm2").err()).contains("rsm2", "./lab help");
-  }
-
-  @Test
-  void notesAnEditedKitFile() throws IOException {
-    HandoutCopy handout = HandoutCopy.shared().copy("edited").withJvmCaches();
-    Path contract = Path.of("src/main/java/raft/ApplyMsg.java");
-    String edited = Files.readString(contract) + "class Mine {}\n";
-    Files.writeString(handout.folder().resolve(contract), edited);
-    assertThat(handout.run("./lab SIM=1 SEED=1 " + BASIC_TEST).err())
-        .contains("note: " + contract + " ");
   }
 
   @Test

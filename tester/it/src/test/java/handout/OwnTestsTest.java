@@ -1,5 +1,6 @@
 package handout;
 
+import static java.util.stream.Collectors.partitioningBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import handout.HandoutCopy.Output;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import labkit.MoreOf;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A lab's usual target runs the tests that a student has added, and the grader does not. */
+/** A lab's usual target runs the tests that a student has added. */
 @Tag("long")
 @Tag("concurrent")
 class OwnTestsTest {
@@ -125,10 +127,11 @@ class OwnTestsTest {
 
   @Test
   void simulatesEachKindOfTestOrSaysWhyNot() {
-    Output output = HANDOUT.run("make SIM=1 SEED=1 RUN='-skip ^Test' kvraft1");
-    Output clash = HANDOUT.run("make SIM=1 SEED=1 RUN='-run TestBasic4B' kvraft1");
+    Output output = HANDOUT.run("make SIM=1 SEED=1 RUN=\"-skip '^Test(?!Basic4B)'\" kvraft1");
+    Map<Boolean, List<String>> byClash =
+        verdicts(output).stream().collect(partitioningBy(it -> it.endsWith("TestBasic4B")));
 
-    assertThat(verdicts(output))
+    assertThat(byClash.get(false))
         .as(output.text())
         .containsExactly(
             "PASS: keepsAValueWhenTheLeaderCrashes",
@@ -144,7 +147,8 @@ class OwnTestsTest {
         .contains("torn down", "each has @ParameterizedTest, so JUnit runs the test once")
         .contains("twice has @RepeatedTest: only plain @Test methods can be simulated")
         .doesNotContain("a different run");
-    assertThat(verdicts(clash)).containsExactly("PASS: TestBasic4B", "FAIL: PlainTest.TestBasic4B");
+    assertThat(byClash.get(true))
+        .containsExactly("PASS: TestBasic4B", "FAIL: PlainTest.TestBasic4B");
   }
 
   @Test
@@ -174,21 +178,6 @@ class OwnTestsTest {
   void anotherLabIgnoresThemButSaysWhereTheyAre() {
     assertThat(HANDOUT.run("make RUN='-run needsOnlyLab4B' rsm1").text())
         .contains("no tests to run; there is a matching test in kvraft1");
-  }
-
-  @Test
-  void neverAffectPoints() throws IOException {
-    Output output =
-        HandoutCopy.shared("4")
-            .copy("own-tests-graded")
-            .withJvmCaches()
-            .withReference()
-            .withQuickPlan(512)
-            .withTest("rsm/BrokenTest.java", "package rsm; class BrokenTest { Missing it; }")
-            .run("make grade");
-
-    assertThat(output.status()).as(output.text()).isZero();
-    assertThat(output.text()).doesNotContain("BrokenTest");
   }
 
   @Test

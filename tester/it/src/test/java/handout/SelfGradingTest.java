@@ -20,6 +20,7 @@ import labkit.files.FileTree;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.runner.ChildProcess;
+import labkit.sandbox.Sandbox;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -121,7 +122,7 @@ class SelfGradingTest {
 
     String page = Files.readString(timeline);
     handout.run("cp -R src/main/java other && echo 'package kvraft;' >other/kvraft/Empty.java");
-    assertThat(handout.run("./lab J=1 SOLUTION=other grade").rows())
+    assertThat(handout.run("./lab J=1 SOLUTION=other grade -run 4B").rows())
         .as("another folder has a history of its own")
         .contains("TestContractVersions4B fails.");
     assertThat(timeline).as("the page's replay command names it").content().isNotEqualTo(page);
@@ -141,7 +142,7 @@ class SelfGradingTest {
     assertThat(timelineIn(handout.run("./lab J=1 grade"))).isNotEqualTo(timeline).isNotEmptyFile();
     assertThat(timeline).hasContent("my notes");
 
-    assertThat(handout.run("make lab4b").status()).isZero();
+    assertThat(handout.run("./lab lab4b").status()).isZero();
     Path upload = FileTree.withParents(folder.resolve("class/bob_1_2_lab4b-1.zip"));
     Files.copy(handout.folder().resolve("target/handin/lab4b.zip"), upload);
     double points = gradeWithPublicSeeds(folder.resolve("class")).parts().get(2).points();
@@ -187,6 +188,7 @@ class SelfGradingTest {
     Path key = Files.writeString(folder.resolve("public.key"), "public\n");
     Path out = folder.resolve("marks");
     GradeCommand.runInProcess(
+        GradeCommand.compilingInProcess(Sandbox::forOwnCode),
         "run",
         "--submissions=" + submissions,
         "--plan=" + plan,
@@ -301,7 +303,12 @@ class SelfGradingTest {
 
   @Test
   void aWatchOutlivesAMissingFolderAndLeavesNoProcessBehind() throws Exception {
-    Path home = original.copy("self-grading-watch").withSource("rsm/Rsm.java", "oops").folder();
+    Path home =
+        original
+            .copy("self-grading-watch")
+            .withJvmCaches()
+            .withSource("rsm/Rsm.java", "oops")
+            .folder();
     Path out = folder.resolve("watch.out");
     ProcessBuilder builder = ChildProcess.of(List.of("sh", "lab", "AOT=", "WATCH=1", "grade"));
     Process watch =
