@@ -10,6 +10,8 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -28,11 +30,23 @@ public final class BorrowedCaches {
 
   /** Makes the caches that were recorded with {@code recordedJar} apply to {@code jar}. */
   public static void adopt(Path jar, Path recordedJar) throws IOException {
+    assertThat(kitClasses(jar).equals(kitClasses(recordedJar)))
+        .as("%s has the same kit as %s, so that the caches hide no difference", jar, recordedJar)
+        .isTrue();
     int size = Math.toIntExact(Files.size(recordedJar));
     if (Files.size(jar) != size) {
       Files.write(jar, pad(compressResources(jar), size));
     }
     Files.setLastModifiedTime(jar, Files.getLastModifiedTime(recordedJar));
+  }
+
+  /** Their checksums, by name. */
+  private static Map<String, Long> kitClasses(Path jar) throws IOException {
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      return zip.stream()
+          .filter(it -> it.getName().startsWith("labkit/") && it.getName().endsWith(".class"))
+          .collect(Collectors.toMap(ZipEntry::getName, ZipEntry::getCrc));
+    }
   }
 
   /** Makes room for the entries that the other jar lacks. */
