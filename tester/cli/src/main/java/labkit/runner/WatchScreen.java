@@ -41,7 +41,11 @@ public final class WatchScreen {
 
   /** {@code notes} have already been printed, and are repeated whenever the screen is cleared. */
   public WatchScreen(String lab, List<String> notes) {
-    this(lab, notes, System.console() != null && System.console().isTerminal(), System.out);
+    this(
+        lab,
+        notes,
+        Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal).isPresent(),
+        System.out);
   }
 
   WatchScreen(String lab, List<String> notes, boolean isTerminal, PrintStream out) {
