@@ -1,6 +1,5 @@
 package labkit.workers;
 
-import static java.lang.invoke.MethodType.methodType;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -65,18 +64,6 @@ class SimulationArchiveTest {
               });
       lines.forEach(System.out::println);
       System.out.println("failure: " + outcome.failure());
-      System.out.println("method types have distinct hashes: " + areHashesDistinct());
-      System.out.println("a class keeps a hash that has been read: " + isReadHashKept());
-    }
-
-    private static boolean areHashesDistinct() {
-      return methodType(Jvm.class).hashCode() != methodType(Jit.class).hashCode();
-    }
-
-    private static boolean isReadHashKept() {
-      int before = LineStream.class.hashCode();
-      int _ = methodType(LineStream.class).hashCode();
-      return LineStream.class.hashCode() == before;
     }
 
     private Probe() {}
@@ -104,13 +91,6 @@ class SimulationArchiveTest {
 
     assertThat(probe(List.of("-XX:SharedArchiveFile=" + damaged, "-Xlog:disable")))
         .isEqualTo(withoutArchive);
-  }
-
-  @Test
-  void linkingALambdaNeedNotSearchEveryMethodType() {
-    assertThat(withoutArchive)
-        .contains("method types have distinct hashes: true")
-        .contains("a class keeps a hash that has been read: true");
   }
 
   private static String probe(List<String> options) throws IOException, InterruptedException {

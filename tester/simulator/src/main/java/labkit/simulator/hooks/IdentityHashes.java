@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Assigns identity hashes that are distinct, yet the same in every run of a seed. The JVM's own
  * vary between processes, so build/sim.args makes them all 1, and these hooks overwrite an object's
- * hash before its first use. Only {@link #hashOfEnum} and {@link #hashInMethodType} affect threads
- * outside the simulation.
+ * hash before its first use. Only {@link #hashOfEnum} affects threads outside the simulation.
  *
  * <p>Each class has its own counter, so that the JDK's one-time work in a process does not shift
  * the hashes of other classes.
@@ -137,19 +136,6 @@ public final class IdentityHashes {
     return type.getClassLoader() == null
         ? System.identityHashCode(constant)
         : 31 * type.getName().hashCode() + constant.name().hashCode();
-  }
-
-  /**
-   * The JDK interns method types in a hash table, and linking a lambda would search much of it if
-   * every class had the same hash. So a class that no solution names gets one from its name. A hash
-   * that has been read never changes, or the table would come to hold equal types twice.
-   */
-  public static int hashInMethodType(Class<?> type) {
-    if (type.getClassLoader() != null
-        && (type.isHidden() || type.getName().startsWith("labkit."))) {
-      MarkWord.setHash(type, Math.max(1, nameOf(type).hashCode() & Integer.MAX_VALUE));
-    }
-    return type.hashCode();
   }
 
   public static String getName(Class<?> type) {
