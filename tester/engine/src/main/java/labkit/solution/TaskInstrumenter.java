@@ -37,7 +37,6 @@ import java.util.concurrent.RecursiveAction;
 import java.util.concurrent.RecursiveTask;
 import labkit.files.FileTree;
 import labkit.usercode.MethodReferenceRewriter;
-import org.apache.commons.lang3.StringUtils;
 
 /**
  * Instruments a solution so that exceptions in its tasks reach the tester. Where a JDK executor,
@@ -80,9 +79,8 @@ public final class TaskInstrumenter {
   /** Does not ask the class path, where the mutation tools also have the reference solutions. */
   static boolean isSolutionClass(String relativePath, char separator) {
     String source = relativePath.replace(separator, '/').replaceFirst("([$].*)?\\.class$", ".java");
-    // Path.of rejects non-ASCII names in some locales.
-    return relativePath.endsWith(".class")
-        && !(StringUtils.isAsciiPrintable(source) && KitFiles.isKitFile(Path.of(source)));
+    boolean isAscii = source.chars().allMatch(c -> c < 0x80); // or Path.of may reject it
+    return relativePath.endsWith(".class") && !(isAscii && KitFiles.isKitFile(Path.of(source)));
   }
 
   /** Returns the instrumented class, or empty if it needs no change. */
