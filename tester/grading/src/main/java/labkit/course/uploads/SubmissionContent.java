@@ -24,7 +24,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.files.FileTree;
 import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.ChosenFiles;
 import labkit.grader.submissions.Fate;
@@ -94,17 +93,19 @@ public final class SubmissionContent implements Closeable {
 
   /** Adds a folder's files, with the prefix before each relative path. Does not follow links. */
   void addFolder(Path folder, String prefix) throws IOException {
-    for (Path file : FileTree.entries(folder)) {
-      String name = FileNames.fileName(file);
-      if (SubmissionNames.isHidden(name)) {
-        continue;
-      }
-      latestChangeMicros = Math.max(latestChangeMicros, SubmissionEntry.modifiedMicros(file));
-      Kind kind = Kind.of(file);
-      if (kind == Kind.FOLDER) {
-        addFolder(file, prefix + name + "/");
-      } else {
-        add(prefix + name, kind, /* modifiedMillis= */ 0, () -> Files.newInputStream(file));
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.toList()) {
+        String name = FileNames.fileName(file);
+        if (SubmissionNames.isHidden(name)) {
+          continue;
+        }
+        latestChangeMicros = Math.max(latestChangeMicros, SubmissionEntry.modifiedMicros(file));
+        Kind kind = Kind.of(file);
+        if (kind == Kind.FOLDER) {
+          addFolder(file, prefix + name + "/");
+        } else {
+          add(prefix + name, kind, /* modifiedMillis= */ 0, () -> Files.newInputStream(file));
+        }
       }
     }
   }

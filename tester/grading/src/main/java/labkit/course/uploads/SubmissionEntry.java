@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import labkit.course.uploads.SubmissionContent.Kind;
-import labkit.files.FileTree;
 import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.UploadContents;
@@ -117,8 +117,9 @@ public record SubmissionEntry(
 
   public static List<SubmissionEntry> allIn(Path folder) throws IOException {
     List<SubmissionEntry> all = new ArrayList<>();
-    for (Path file : FileTree.entries(folder)) {
-      if (!SubmissionNames.isHidden(FileNames.fileName(file))) {
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file :
+          files.filter(it -> !SubmissionNames.isHidden(FileNames.fileName(it))).toList()) {
         all.add(of(file));
       }
     }
