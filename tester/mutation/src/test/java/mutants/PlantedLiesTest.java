@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.Request;
 import labkit.events.Subject;
 import labkit.events.ViolationKind;
 import labkit.explain.code.Lead;
@@ -90,10 +91,10 @@ class PlantedLiesTest {
   /** One thread makes two calls, and a third call's thread dies. Each runs line 20. */
   private static final List<Sighting> CALLS =
       List.of(
-          sighting(500, 1, new Event.Called(0, 1, "", "put")),
+          sighting(500, 1, new Event.Called(0, 1, "put", Request.Simple.OTHER)),
           sighting(1500, 1, new Event.Returned(1, Event.Answer.DONE, "OK")),
-          sighting(1600, 1, new Event.Called(0, 2, "", "put")),
-          sighting(1700, 2, new Event.Called(1, 3, "", "put")),
+          sighting(1600, 1, new Event.Called(0, 2, "put", Request.Simple.OTHER)),
+          sighting(1700, 2, new Event.Called(1, 3, "put", Request.Simple.OTHER)),
           sighting(2500, 1, new Event.Returned(2, Event.Answer.DONE, "OK")),
           sighting(3000, 2, new Event.PeriodicTaskFailed(0, Error.class, "")));
 

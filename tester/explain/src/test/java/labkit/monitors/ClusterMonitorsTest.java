@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import labkit.events.Event;
+import labkit.events.Request;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import labkit.timeline.SyntheticRun;
@@ -32,7 +33,7 @@ class ClusterMonitorsTest {
   void reportsAResultThatAModelRejects() {
     SyntheticRun script = new SyntheticRun().start(1);
     script
-        .add(new Event.Called(0, 7, "", "Add"))
+        .add(new Event.Called(0, 7, "Add", Request.Simple.OTHER))
         .add(new Event.Returned(7, Event.Answer.DONE, "2"))
         .add(new Event.NotLinearizable("impossible result", List.of("Add returned 2"), List.of(7)));
     Violation violation = script.monitors().violations().getFirst();

@@ -217,7 +217,7 @@ public final class SyntheticRun {
   }
 
   public SyntheticRun call(int client, String key, String what) {
-    return add(new Event.Called(client, ++lastOperation, key, what));
+    return add(Labels.called(client, ++lastOperation, key, what));
   }
 
   /** The number of the operation that was called last. */
@@ -227,7 +227,7 @@ public final class SyntheticRun {
 
   /** The operation that was called last returns. */
   public SyntheticRun done(String answer) {
-    return add(new Event.Returned(lastOperation, Event.Answer.DONE, answer));
+    return add(Labels.returned(lastOperation, Event.Answer.DONE, answer));
   }
 
   public SyntheticRun fail(String why) {

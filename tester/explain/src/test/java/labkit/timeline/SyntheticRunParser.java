@@ -164,7 +164,7 @@ public final class SyntheticRunParser {
       case "calls" -> {
         Matcher key = KEY.matcher(what);
         run.call(server, key.matches() ? key.group(1) : "", what);
-        calls.add(new Event.Called(server, run.lastOperation(), "", what));
+        calls.add(Labels.called(server, run.lastOperation(), "", what));
       }
       case "disconnects" -> run.add(new Event.ClientReachChanged(server, List.of(), false));
       case "reconnects" -> run.add(new Event.ClientReachChanged(server, List.of(), true));
@@ -186,7 +186,7 @@ public final class SyntheticRunParser {
     calls.remove(call);
     Event.Answer answer = what.startsWith("Err") ? Event.Answer.REFUSED : Event.Answer.DONE;
     run.add(
-        new Event.Returned(
+        Labels.returned(
             call.operation(), what.equals("ErrMaybe") ? Event.Answer.MAYBE : answer, what));
   }
 

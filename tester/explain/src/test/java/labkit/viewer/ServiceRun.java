@@ -6,6 +6,7 @@ import labkit.events.Assumption;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.timeline.Labels;
 import labkit.timeline.SyntheticRun;
 
 /** Builds runs of a replicated service on three servers, in which every Put and Get is on "k". */
@@ -109,7 +110,7 @@ final class ServiceRun {
     it.apply(1, put, 1);
     it.apply(2, put, 1);
     it.reply(third, 0, 1, "{'err':'ErrVersion'}");
-    it.run.add(new Event.Returned(1, answer, result));
+    it.run.add(Labels.returned(1, answer, result));
     return it;
   }
 
@@ -148,7 +149,7 @@ final class ServiceRun {
     it.apply(1, inc, 1);
     it.run.done("IncRep[n=1]");
     it.apply(1, inc, 0);
-    it.run.add(new Event.Returned(first, Event.Answer.DONE, "IncRep[n=1]"));
+    it.run.add(Labels.returned(first, Event.Answer.DONE, "IncRep[n=1]"));
     return it;
   }
 }

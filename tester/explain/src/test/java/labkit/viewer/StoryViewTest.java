@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import labkit.events.Event;
+import labkit.timeline.Labels;
 import org.junit.jupiter.api.Test;
 
 /** An operation's story, the replicas' values and the checker's proof, in a browser. */
@@ -113,9 +114,9 @@ class StoryViewTest extends BrowserTest {
   @Test
   void aSavedHistoryShowsItsProofAlone() throws IOException {
     HistoryPage history = new HistoryPage();
-    history.add(1, new Event.Called(0, 0, "k", "Put(<img src=x>)"));
+    history.add(1, Labels.called(0, 0, "k", "Put(<img src=x>)"));
     history.add(1, new Event.Returned(0, Event.Answer.DONE, "OK"));
-    history.add(-5, new Event.Called(1, 1, "k", "Get"));
+    history.add(-5, Labels.called(1, 1, "k", "Get"));
     history.add(1e300, new Event.Returned(1, Event.Answer.REFUSED, "ErrNoKey"));
     Path page = folder.resolve("proof.html");
     history.write(page, "h", new Event.NotLinearizable("lost", List.of("k", "why"), List.of(0, 1)));

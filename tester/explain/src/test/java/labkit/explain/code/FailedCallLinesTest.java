@@ -13,6 +13,7 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.events.MessageJson;
+import labkit.events.Request;
 import labkit.events.RuleId;
 import labkit.events.Subject;
 import labkit.events.TraceLevel;
@@ -227,7 +228,7 @@ class FailedCallLinesTest {
         leads(
             SERVER.with(new Subject.Call(client, "get", 7, 0)).blaming(client),
             log -> {
-              log.add(new Event.Called(0, 7, "", "get"));
+              log.add(new Event.Called(0, 7, "get", Request.Simple.OTHER));
               AtomicInteger rpcs = new AtomicInteger();
               new FailedCalls.Stubborn().get(handler -> call(log, rpcs.incrementAndGet(), handler));
             });
@@ -243,7 +244,7 @@ class FailedCallLinesTest {
     Subject put = SERVER.with(new Subject.Call(client, "put", 7, 0));
     Scenario scenario =
         log -> {
-          log.add(new Event.Called(0, 7, "", "put"));
+          log.add(new Event.Called(0, 7, "put", Request.Simple.OTHER));
           new FailedCalls.Forgetful().put(handler -> call(log, 1, handler));
         };
 

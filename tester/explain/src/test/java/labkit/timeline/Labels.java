@@ -1,4 +1,4 @@
-package labkit.events;
+package labkit.timeline;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -6,12 +6,15 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import labkit.events.Event;
+import labkit.events.KvOperation;
+import labkit.events.OperationText;
+import labkit.events.RecordValue;
+import labkit.events.Request;
+import labkit.events.Response;
 
-/**
- * Turns the labels that custom labs give their operations into types, once, as an event is created.
- * It understands the formats of {@link OperationText}.
- */
-final class OperationParser {
+/** Lets a test describe calls and their results in the formats of {@link OperationText}. */
+public final class Labels {
 
   /** A value and its version, unless the value was truncated. */
   private static final String VALUE = "\"(.*)(?<!\\.\\.\\.)\", version (-?\\d{1,18})";
@@ -29,9 +32,18 @@ final class OperationParser {
       Pattern.compile("(initConfig|changeConfigTo)\\(\\d+:(.*)\\)");
   private static final String MAP = "map ";
 
-  private OperationParser() {}
+  private Labels() {}
 
-  static Request parseRequest(String key, String label) {
+  public static Event.Called called(int client, int operation, String key, String label) {
+    return new Event.Called(
+        client, operation, key, label, parseRequest(key, label), parseTarget(label));
+  }
+
+  public static Event.Returned returned(int operation, Event.Answer answer, String label) {
+    return new Event.Returned(operation, answer, label, parseResponse(label));
+  }
+
+  private static Request parseRequest(String key, String label) {
     Matcher put = PUT.matcher(label);
     if (!key.isEmpty() && put.matches()) {
       return KvOperation.put(key, put.group(1), Long.parseLong(put.group(2)));
@@ -50,12 +62,12 @@ final class OperationParser {
         .or(() ->
             match(LOCK, label)
                 .map(it -> new Request.Lock(it.group(1).equals("acquire"), it.group(2))))
-        .or(() -> match(CONFIGURATION, label).map(OperationParser::parseConfiguration))
+        .or(() -> match(CONFIGURATION, label).map(Labels::parseConfiguration))
         .orElse(label.startsWith("reduce ") ? Request.Simple.REDUCE_TASK : Request.Simple.OTHER);
   }
 
   /** The server that a call is addressed to, if its label ends as in {@code submit(x) to S2}. */
-  static Optional<Integer> parseTarget(String label) {
+  private static Optional<Integer> parseTarget(String label) {
     return match(TO_SERVER, label).map(it -> Integer.valueOf(it.group(1)));
   }
 
@@ -65,7 +77,7 @@ final class OperationParser {
         GROUP.matcher(call.group(2)).results().map(it -> Integer.valueOf(it.group(1))).toList());
   }
 
-  static Response parseResponse(String label) {
+  private static Response parseResponse(String label) {
     Matcher found = FOUND.matcher(label);
     if (found.matches()) {
       return new Response.Found(found.group(1), Long.parseLong(found.group(2)));
