@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,13 +73,11 @@ public record Adaptations(
 
   /** Reads a plan's. A missing or damaged plan has none here, because the grader reports that. */
   public static Adaptations read(Path plan) {
-    try {
-      return Files.isRegularFile(plan)
-          ? TextFile.tryDecode(TextFile.readBytes(plan)).map(Adaptations::parse).orElse(NONE)
-          : NONE;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Files.isRegularFile(plan)
+        ? TextFile.tryDecode(Uncheck.get(() -> TextFile.readBytes(plan)))
+            .map(Adaptations::parse)
+            .orElse(NONE)
+        : NONE;
   }
 
   private static Adaptations parse(String plan) {

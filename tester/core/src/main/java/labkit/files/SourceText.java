@@ -1,9 +1,8 @@
 package labkit.files;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import labkit.TextFile;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * A Java source, decoded like any {@link TextFile}, except that invalid bytes are replaced. An
@@ -21,11 +20,7 @@ public record SourceText(String text, boolean isValid) {
   private static final char REPLACEMENT = '\u0294';
 
   public static SourceText of(Path file) {
-    try {
-      return of(TextFile.readBytes(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return of(Uncheck.get(() -> TextFile.readBytes(file)));
   }
 
   public static SourceText of(byte[] bytes) {

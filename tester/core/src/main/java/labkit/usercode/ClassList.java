@@ -10,19 +10,22 @@ import labkit.files.FileTree;
 
 /**
  * Tells apart the classes in a build's folder, which holds the solution, its precompiled packages
- * and the tests. Each list is a resource with one internal class name per line.
+ * and the tests. Each list is a resource with one class name per line.
  */
-public enum ClassList {
-  /** The classes compiled from the solution's own sources. */
-  SOLUTION("solution-classes.txt"),
-  PRECOMPILED("precompiled-classes.txt");
+public record ClassList(String resource) {
+
+  /** The internal names of the classes compiled from the solution's own sources. */
+  public static final ClassList SOLUTION = new ClassList("solution-classes.txt");
+
+  public static final ClassList PRECOMPILED = new ClassList("precompiled-classes.txt");
 
   private static final String SUFFIX = ".class";
 
-  private final String resource;
-
-  ClassList(String resource) {
-    this.resource = resource;
+  /**
+   * The binary names of a student's own tests. No grader lists any, so they never affect points.
+   */
+  public static ClassList ownTestsOf(String labTestClass) {
+    return new ClassList(labTestClass + "-own-tests.txt");
   }
 
   /** The internal names of the classes that a folder holds now. */

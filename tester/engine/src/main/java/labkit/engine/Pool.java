@@ -30,9 +30,7 @@ public final class Pool {
   private static final int MAX_EXTRA_THREADS = 4;
 
   /** Ends a thread that there is no memory for. Another thread repeats its run. */
-  public static final class RetiredException extends CancellationException {
-    private static final long serialVersionUID = 1;
-  }
+  public static final class RetiredException extends CancellationException {}
 
   /** A source whose failed runs have taken this long in total is served after the others. */
   public static final Duration SLOW_FAILURE_THRESHOLD = Duration.ofSeconds(30);

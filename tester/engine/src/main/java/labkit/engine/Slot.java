@@ -1,7 +1,6 @@
 package labkit.engine;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import labkit.workers.Jit;
 import labkit.workers.Worker;
 import labkit.workers.Worker.NotStartedException;
 import org.apache.commons.io.function.IOSupplier;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -238,11 +238,7 @@ final class Slot {
       connected.ifPresent(Worker::awaitExit);
     }
     connected.ifPresent(Worker::close);
-    try {
-      old.sandbox.terminate(old.process);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() -> old.sandbox.terminate(old.process));
   }
 
   /** Cancels the current run and all later ones. */

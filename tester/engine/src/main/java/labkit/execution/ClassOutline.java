@@ -1,9 +1,5 @@
 package labkit.execution;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.lang.classfile.ClassFile;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
@@ -12,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import labkit.cluster.LabTest;
+import labkit.simulator.rewriting.ClassFiles;
 import labkit.usercode.CodeOrigin;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -70,13 +67,9 @@ record ClassOutline(
 
   /** Reads the class file, because reflection returns methods in no particular order. */
   private static List<String> namesInSourceOrder(Class<?> type) {
-    String file = "/" + type.getName().replace('.', '/') + ".class";
-    try (InputStream in = type.getResourceAsStream(file)) {
-      return ClassFile.of().parse(in.readAllBytes()).methods().stream()
-          .map(method -> method.methodName().stringValue())
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return ClassFiles.parse(type.getClassLoader(), type.getName().replace('.', '/')).stream()
+        .flatMap(model -> model.methods().stream())
+        .map(method -> method.methodName().stringValue())
+        .toList();
   }
 }

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.TestName;
-import labkit.usercode.OwnTestList;
+import labkit.usercode.ClassList;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
@@ -26,7 +26,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * <p>A class's tests are the inherited ones and then its own, each in source order. The tests of
  * the classes in its {@code @LabTest(with = ...)} follow, depth first. Tests in {@code @Nested}
  * classes precede them all, sorted by name. A student's own tests come last; see {@link
- * OwnTestList}.
+ * ClassList#ownTestsOf}.
  */
 public final class TestFinder {
 
@@ -63,7 +63,7 @@ public final class TestFinder {
   private static List<LoadedTest> ownTests(Class<?> root, List<LoadedTest> ofLab) {
     Set<Class<?>> included = withIncluded(root);
     List<LoadedTest> found =
-        OwnTestList.read(root.getName()).stream()
+        ClassList.ownTestsOf(root.getName()).read().stream()
             .map(name -> ReflectionSupport.tryToLoadClass(name, root.getClassLoader()))
             .map(type -> type.getOrThrow(IllegalStateException::new))
             .filter(type -> !included.contains(type) && isRunnable(type))

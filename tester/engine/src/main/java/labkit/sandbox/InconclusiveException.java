@@ -6,8 +6,6 @@ package labkit.sandbox;
  */
 public final class InconclusiveException extends RuntimeException {
 
-  private static final long serialVersionUID = 1;
-
   public InconclusiveException(String task, String reason) {
     super("%s has no result, because %s".formatted(task, reason));
   }

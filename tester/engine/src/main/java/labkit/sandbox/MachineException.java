@@ -3,8 +3,6 @@ package labkit.sandbox;
 /** Stops grading when this machine cannot run submissions, which is never a submission's fault. */
 public final class MachineException extends RuntimeException {
 
-  private static final long serialVersionUID = 1;
-
   public MachineException(Exception cause) {
     super(cause.getMessage(), cause);
   }

@@ -2,7 +2,6 @@ package labkit.solution;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import labkit.TextFile;
 import labkit.files.SourceText;
 import labkit.files.TesterSources;
 import labkit.usercode.CodeOrigin;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,11 +85,7 @@ public final class KitFiles {
   }
 
   private static List<String> readLines(Path file) {
-    try {
-      return Files.exists(file) ? TextFile.read(file).lines().toList() : List.of();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Files.exists(file) ? Uncheck.get(() -> TextFile.read(file)).lines().toList() : List.of();
   }
 
   /** With the prefix "!", only the exclusions that start with it, and with "", only the others. */
@@ -168,15 +164,10 @@ public final class KitFiles {
   /** Holder class, so that {@code build/labs} is read lazily. */
   private static final class TestPackages {
 
-    static final Set<String> ALL = read();
-
-    private static Set<String> read() {
-      try {
-        return Lab.all(KitJar.HOME).stream().map(Lab::testPackage).collect(Collectors.toSet());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
+    static final Set<String> ALL =
+        Uncheck.get(() -> Lab.all(KitJar.HOME)).stream()
+            .map(Lab::testPackage)
+            .collect(Collectors.toSet());
   }
 
   /** Whether the file is a contract in the kit's jar, a lab's test, or anything below labkit. */
@@ -198,13 +189,9 @@ public final class KitFiles {
    */
   static boolean isOriginalContract(Path actualPath, Path relativePath) {
     Path original = KitJar.HOME.mainSources().resolve(relativePath);
-    try {
-      return isContract(relativePath)
-          && Files.exists(original)
-          && Files.isSameFile(actualPath, original);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return isContract(relativePath)
+        && Files.exists(original)
+        && Uncheck.get(() -> Files.isSameFile(actualPath, original));
   }
 
   /**
@@ -219,11 +206,8 @@ public final class KitFiles {
   }
 
   private static boolean isEdited(Path file, String text) {
-    try {
-      return !haveSameCode(originalText(file), text) && !ReleasedContracts.contains(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return !haveSameCode(Uncheck.get(() -> originalText(file)), text)
+        && !ReleasedContracts.contains(file, text);
   }
 
   /** The kit's version of a file; empty if the kit no longer has it. */

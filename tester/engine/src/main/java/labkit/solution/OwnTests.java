@@ -13,7 +13,6 @@ import labkit.KitJar;
 import labkit.Lab;
 import labkit.files.SourceText;
 import labkit.usercode.ClassList;
-import labkit.usercode.OwnTestList;
 
 /**
  * Finds the tests that a student has added to a handout. As with {@code go test}, a lab's usual
@@ -77,6 +76,6 @@ public final class OwnTests {
         names.add(name.replace(classes.getFileSystem().getSeparator(), "."));
       }
     }
-    OwnTestList.write(classes, lab.testClass(), names);
+    ClassList.ownTestsOf(lab.testClass()).write(classes, names);
   }
 }

@@ -3,7 +3,6 @@ package labkit.solution;
 import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -70,7 +69,8 @@ public final class SolutionBuild {
     indexFile = cacheFolder.resolve(fingerprint());
     Optional<Path> cached = requestedFolder.isPresent() ? Optional.empty() : cachedFolder();
     isCached = cached.isPresent();
-    classFolder = cached.or(() -> requestedFolder).orElseGet(this::newFolder);
+    Optional<Path> known = cached.or(() -> requestedFolder);
+    classFolder = known.isPresent() ? known.get() : newFolder();
   }
 
   /**
@@ -106,13 +106,9 @@ public final class SolutionBuild {
     return new SolutionBuild(spec, Optional.of(classFolder));
   }
 
-  private Path newFolder() {
-    try {
-      Path created = Files.createTempDirectory(cacheFolder.toAbsolutePath(), "classes-");
-      return cacheFolder.resolve(created.getFileName());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private Path newFolder() throws IOException {
+    Path created = Files.createTempDirectory(cacheFolder.toAbsolutePath(), "classes-");
+    return cacheFolder.resolve(created.getFileName());
   }
 
   private Optional<Path> cachedFolder() {

@@ -1,7 +1,6 @@
 package labkit.solution;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -10,10 +9,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import labkit.KitJar;
 import labkit.Lab;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Defines which files make up a solution, for the tests, {@code make grade}, the zip and watch
@@ -26,16 +26,12 @@ import labkit.Lab;
 public record SourceFolder(List<Path> files, List<String> rejections) {
 
   public static SourceFolder read(Path folder) {
-    try {
-      Reader reader = new Reader(folder);
-      Files.walkFileTree(
-          folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, reader);
-      return new SourceFolder(
-          reader.files.stream().sorted(Comparator.comparing(Path::toString)).toList(),
-          reader.rejections.stream().sorted().toList());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Reader reader = Uncheck.get(() -> new Reader(folder));
+    Set<FileVisitOption> options = Set.of(FileVisitOption.FOLLOW_LINKS);
+    Uncheck.run(() -> Files.walkFileTree(folder, options, Integer.MAX_VALUE, reader));
+    return new SourceFolder(
+        reader.files.stream().sorted(Comparator.comparing(Path::toString)).toList(),
+        reader.rejections.stream().sorted().toList());
   }
 
   /** A file's path for messages, quoted unless {@link SourceNames#isSafePath} accepts it. */

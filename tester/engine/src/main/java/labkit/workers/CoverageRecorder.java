@@ -1,7 +1,6 @@
 package labkit.workers;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Set;
 import labkit.files.AtomicFile;
@@ -9,6 +8,7 @@ import labkit.files.FileTree;
 import labkit.simulator.Simulation;
 import labkit.simulator.rewriting.CoverageProbes;
 import labkit.usercode.ClassList;
+import org.apache.commons.io.function.Uncheck;
 import org.jacoco.core.data.ExecutionDataStore;
 import org.jacoco.core.data.ExecutionDataWriter;
 import org.jacoco.core.instr.Instrumenter;
@@ -46,7 +46,7 @@ public final class CoverageRecorder {
   /** Call this after each task, since a worker may be killed during the next. */
   static void save() {
     if (FOLDER != null) {
-      Probes.write(Path.of(FOLDER, ProcessHandle.current().pid() + ".exec"));
+      Uncheck.run(() -> Probes.write(Path.of(FOLDER, ProcessHandle.current().pid() + ".exec")));
     }
   }
 
@@ -67,12 +67,9 @@ public final class CoverageRecorder {
      */
     private static byte[] addTo(byte[] original, byte[] marked) {
       long classId = CRC64.classId(original);
-      try {
-        return new Instrumenter((_, name, count, code) -> callOf(classId, name, count, code))
-            .instrument(marked, "the solution");
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      Instrumenter jacoco =
+          new Instrumenter((_, name, count, code) -> callOf(classId, name, count, code));
+      return Uncheck.get(() -> jacoco.instrument(marked, "the solution"));
     }
 
     /** Returns the stack size that the call needs. */
@@ -89,13 +86,9 @@ public final class CoverageRecorder {
       return 4;
     }
 
-    private static synchronized void write(Path file) {
-      try {
-        AtomicFile.write(
-            FileTree.withParents(file), out -> STORE.accept(new ExecutionDataWriter(out)));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+    private static synchronized void write(Path file) throws IOException {
+      AtomicFile.write(
+          FileTree.withParents(file), out -> STORE.accept(new ExecutionDataWriter(out)));
     }
   }
 }

@@ -5,14 +5,13 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.logging.Handler;
 import java.util.logging.Level;
-import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.apache.commons.lang3.ThreadUtils;
+import org.jspecify.annotations.Nullable;
 
 /** Reports {@code System.exit} and signals, but not Runtime.halt, before they end the process. */
-public final class ExitDetector extends Handler {
+public final class ExitDetector {
 
   /** Called on the exiting thread. The process ends when the method returns. */
   public interface Listener {
@@ -35,7 +34,7 @@ public final class ExitDetector extends Handler {
 
   // The JDK logs every System.exit here, including its own after a signal, on the calling thread
   // and with a throwable such as "Runtime.exit(3)". Kept in a field because an unreferenced logger
-  // loses its handlers.
+  // loses its filter.
   private static final Logger EXIT_LOGGER = Logger.getLogger("java.lang.Runtime");
 
   /** Enough to write a large flight recording. */
@@ -44,16 +43,14 @@ public final class ExitDetector extends Handler {
   private static volatile boolean isExpected;
   private static volatile boolean isShuttingDown;
 
-  private final Listener listener;
-
-  private ExitDetector(Listener listener) {
-    this.listener = listener;
-  }
+  private ExitDetector() {}
 
   public static void install(Listener listener) {
     EXIT_LOGGER.setLevel(Level.FINE);
-    EXIT_LOGGER.setUseParentHandlers(false);
-    EXIT_LOGGER.addHandler(new ExitDetector(listener));
+    EXIT_LOGGER.setFilter(call -> {
+      report(call.getThrown(), listener);
+      return false; // never print the record
+    });
     Runnable onShutdown =
         () -> {
           isShuttingDown = true;
@@ -85,9 +82,7 @@ public final class ExitDetector extends Handler {
     System.exit(status);
   }
 
-  @Override
-  public void publish(LogRecord record) {
-    Throwable stack = record.getThrown();
+  private static void report(@Nullable Throwable stack, Listener listener) {
     if (stack == null || isExpected) {
       return;
     }
@@ -102,10 +97,4 @@ public final class ExitDetector extends Handler {
       listener.exitCalled(message.replace("Runtime", "System"), stack);
     }
   }
-
-  @Override
-  public void flush() {}
-
-  @Override
-  public void close() {}
 }

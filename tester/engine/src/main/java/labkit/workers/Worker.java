@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import labkit.BoundedLineReader;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.verdict.EarlyFailure;
@@ -35,8 +36,6 @@ public final class Worker implements AutoCloseable {
   /** The worker cannot start, so nothing can be run; the message says why. */
   public static class NotStartedException extends Exception {
 
-    private static final long serialVersionUID = 1;
-
     NotStartedException(String reason) {
       super(reason);
     }
@@ -44,8 +43,6 @@ public final class Worker implements AutoCloseable {
 
   /** The worker started, but cannot run the requested setup. */
   public static final class RefusedException extends NotStartedException {
-
-    private static final long serialVersionUID = 1;
 
     RefusedException(String reason) {
       super(reason);

@@ -18,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import labkit.Adaptations;
+import labkit.BoundedLineReader;
 import labkit.execution.BackgroundMonitors;
 import labkit.execution.Failure;
 import labkit.execution.FailureText;

@@ -10,7 +10,6 @@ import java.util.Arrays;
 final class JsonScanner {
 
   static final class EndOfJsonException extends RuntimeException {
-    private static final long serialVersionUID = 1;
 
     private EndOfJsonException() {
       super("", null, /* enableSuppression= */ false, /* writableStackTrace= */ false);

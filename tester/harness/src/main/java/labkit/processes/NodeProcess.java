@@ -17,6 +17,8 @@ import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * The OS process of a {@link Node}, which runs a server or clients. Messages (frames) travel over
@@ -74,18 +76,14 @@ public final class NodeProcess {
   }
 
   static NodeProcess start(List<String> command) {
-    CompletableFuture<Process> started = new CompletableFuture<>();
-    STARTER.execute(() -> {
-      try {
-        Process process = new ProcessBuilder(command).start();
-        ProcessGuard.watch(process.pid());
-        started.complete(process);
-      } catch (IOException | RuntimeException e) {
-        started.completeExceptionally(e);
-      }
-    });
+    Supplier<Process> start =
+        () -> {
+          Process process = Uncheck.get(new ProcessBuilder(command)::start);
+          ProcessGuard.watch(process.pid());
+          return process;
+        };
     try {
-      return new NodeProcess(started.join());
+      return new NodeProcess(CompletableFuture.supplyAsync(start, STARTER).join());
     } catch (CompletionException e) {
       throw new IllegalStateException("could not start a process for a server", e.getCause());
     }

@@ -1,4 +1,4 @@
-package labkit.workers;
+package labkit;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Reads lines, truncating long ones because a newline may never come. Not thread-safe. */
-final class BoundedLineReader {
+public final class BoundedLineReader {
 
   private final InputStream in;
   private final int maxBytes;
@@ -17,13 +17,13 @@ final class BoundedLineReader {
   private int position;
   private int limit;
 
-  BoundedLineReader(InputStream in, int maxBytes) {
+  public BoundedLineReader(InputStream in, int maxBytes) {
     this.in = in;
     this.maxBytes = maxBytes;
   }
 
   /** The next line without its line feed; null at the end of the stream. */
-  @Nullable String readLine() throws IOException {
+  public @Nullable String readLine() throws IOException {
     if (!fill()) {
       return null;
     }
