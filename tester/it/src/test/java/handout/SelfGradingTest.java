@@ -345,6 +345,8 @@ class SelfGradingTest {
   void aClerkThatNeedsAStaticMapFailsTheAudit() throws IOException {
     HandoutCopy handout = original.copy("self-grading-audit").withJvmCaches().withReference();
     edit(handout, "build/plan.json", "\"audit\": \"none\"", "\"audit\": \"processes\"");
+    // The probes of part 4C start three servers, and those of 4B five.
+    edit(handout, "build/plan.json", "TestSnapshot4C", "TestContractVersions4C");
     edit(
         handout,
         CLERK,
@@ -361,10 +363,10 @@ class SelfGradingTest {
         "String value, long version) {",
         "String value, long version) { PUT.add(key);");
 
-    Output graded = handout.run("./lab J=1 grade -run 4B");
+    Output graded = handout.run("./lab J=1 grade -run 4C");
 
     assertThat(graded.status()).isEqualTo(1);
-    assertThat(graded.rows()).contains("4B PASS 6 of 6", "audit FAIL").hasSizeLessThan(24);
+    assertThat(graded.rows()).contains("4C PASS 5 of 5", "audit FAIL").hasSizeLessThan(24);
     assertThat(String.join(" ", graded.out())).contains("kvraft.Clerk.PUT", "PROCESS=all");
   }
 

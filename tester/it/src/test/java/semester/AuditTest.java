@@ -8,8 +8,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.KitVersion;
+import labkit.ProjectLayout;
+import labkit.grader.grades.AuditCheck;
+import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.SubmissionResult.Audit.Verdict;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.grader.grades.TestList;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Test;
 
@@ -62,12 +66,12 @@ class AuditTest {
   void aSolutionThatCannotRestartYetPasses() throws Exception {
     Path folder = Instructor.newFolder("unfinished");
     Path ada = folder.resolve("submissions/ada");
-    SolutionSources.writePackages(ada, "raft", "rsm", "kvraft");
+    SolutionSources.writePackages(ada, "raft", "rsm");
     Instructor.edit(ada.resolve("raft/Journal.java"), "persister.readRaftState()", "new byte[0]");
     String plan =
         """
         {"name": "one", "rules": "%s", "seeds": 1, "isolation": "none", "parts": [
-          {"name": "all", "tests": [{"name": "TestSpeed4B", "points": 2}]}]}
+          {"name": "all", "tests": [{"name": "TestConcurrent4A", "points": 2}]}]}
         """
             .formatted(KitVersion.ofTests());
 
@@ -76,5 +80,15 @@ class AuditTest {
     assertThat(graded.output().text()).doesNotContain("audited");
     assertThat(graded.result("ada").points()).hasValue(2);
     assertThat(graded.result("ada").audit().verdict()).isEqualTo(Verdict.AGREES);
+    assertThat(graded.out().resolve("ada").resolve(AuditFile.NAME))
+        .content()
+        .containsIgnoringWhitespaces("\"unusable\": [\"TestRestartReplay4A\"]");
+  }
+
+  @Test
+  void eachCheckOfPart4bAlsoEndsWithAProbeThatHasNoRestarts() throws IOException {
+    assertThat(AuditCheck.of("TestSpeed4B", TestList.read(ProjectLayout.CURRENT)))
+        .map(check -> check.probes().getLast())
+        .containsOnly("TestBasic4B");
   }
 }
