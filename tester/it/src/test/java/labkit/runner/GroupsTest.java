@@ -32,7 +32,7 @@ class GroupsTest {
   @Tag("exclusive")
   @Test
   void groupsComeAndGoInProcessMode() {
-    assertPasses(Child.start(Groups.class, "-run", "ComeAndGo", "-process", "1"));
+    assertPasses(Printed.run(Groups.class, "-run", "ComeAndGo", "-process", "1"));
   }
 
   private static void assertPasses(Printed printed) {

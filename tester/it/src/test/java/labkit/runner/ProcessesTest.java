@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import labkit.MoreOf;
 import labkit.Sampled;
+import org.apache.commons.lang3.function.Failable;
 import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,20 +23,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProcessesTest {
 
   private static final String FIXTURE = "fixtures.Misbehaving$";
+  private static final String UNUSUAL_FIXTURE = "fixtures.UnusualFailures$";
 
-  private Child start(String fixture) {
-    return Child.startMain(
-        "labkit.runner.Main", FIXTURE + fixture, "-process", "1", "-target", "raft1");
+  private static Printed run(String fixture) {
+    Class<?> testClass = Failable.get(() -> Class.forName(fixture));
+    return Printed.run(testClass, "-process", "1", "-target", "raft1");
   }
 
-  private Child startUnusualFailure(String fixture) {
-    return Child.startMain(
-        "labkit.runner.Main", "fixtures.UnusualFailures$" + fixture, "-process", "1");
+  /** For a test that signals the runner, or looks for its processes. */
+  private static Child start(String fixture) {
+    return Child.startMain("labkit.runner.Main", fixture, "-process", "1", "-target", "raft1");
   }
 
   @Test
   void failsWhenAServerExitsAndLeavesNoProcess() {
-    Child child = start("Exits").awaitOutput("Test servers");
+    Child child = start(FIXTURE + "Exits").awaitOutput("Test servers");
     List<ProcessHandle> processes = child.descendants();
 
     assertFails(child)
@@ -57,11 +59,11 @@ class ProcessesTest {
           """)
   @Sampled(oneIn = 5)
   void failsWhenAServerBreaksItsProcess(String fixture, String text) {
-    assertFails(start(fixture)).containsPattern(text);
+    assertFails(run(FIXTURE + fixture)).containsPattern(text);
   }
 
-  private static AbstractStringAssert<?> assertFails(Child child) {
-    return child.assertFails().contains("--- FAIL: TestServers", "replay: make PROCESS=1 SEED=");
+  private static AbstractStringAssert<?> assertFails(Printed printed) {
+    return printed.assertFails().contains("--- FAIL: TestServers", "replay: make PROCESS=1 SEED=");
   }
 
   @ParameterizedTest
@@ -79,7 +81,7 @@ class ProcessesTest {
           """)
   @Sampled(oneIn = 7)
   void explainsUnusualServerFailures(String fixture, String text) {
-    assertThat(startUnusualFailure(fixture).out())
+    assertThat(run(UNUSUAL_FIXTURE + fixture).out())
         .containsPattern(text)
         .contains("--- FAIL: TestServers");
   }
@@ -87,7 +89,7 @@ class ProcessesTest {
   @Test
   @MoreOf("NodeOutputTest.truncatesEndlessOutput")
   void truncatesEndlessOutputAndPasses() {
-    assertThat(startUnusualFailure("PrintsForever").out())
+    assertThat(run(UNUSUAL_FIXTURE + "PrintsForever").out())
         .containsPattern("note: server-0-1 .*500,000")
         .contains("--- PASS: TestServers");
   }
@@ -97,7 +99,7 @@ class ProcessesTest {
   @CsvSource({"Spins, true", "HasAShutdownHook, true", "SuspendsItself, false"})
   @Sampled(oneIn = 3)
   void toleratesAServerThatIsHardToStop(String fixture, boolean isResponsive) {
-    Child child = start(fixture);
+    Child child = start(FIXTURE + fixture);
 
     child.assertPasses().contains("--- PASS: TestServers");
     if (isResponsive) {
@@ -107,7 +109,7 @@ class ProcessesTest {
 
   @Test
   void shutdownCallsKillButCrashDoesNot() {
-    assertThat(start("CrashAndShutdown").out())
+    assertThat(run(FIXTURE + "CrashAndShutdown").out())
         .contains("server-0-1: asked to stop", "server-0-2: asked to stop", "--- PASS")
         .doesNotContain("server-0-0: asked to stop");
   }
@@ -118,7 +120,7 @@ class ProcessesTest {
   @ValueSource(booleans = {true, false})
   @MoreOf("noSuspendedProcessIsLeft")
   void noSpinningProcessIsLeft(boolean isInterrupted) {
-    Child child = start("Spins").awaitOutput("Test servers");
+    Child child = start(FIXTURE + "Spins").awaitOutput("Test servers");
     List<ProcessHandle> processes = child.descendants();
 
     stopAndAwaitExit(child, isInterrupted, processes);
@@ -129,7 +131,7 @@ class ProcessesTest {
   @ValueSource(booleans = {true, false})
   @Sampled(oneIn = 2)
   void noSuspendedProcessIsLeft(boolean isInterrupted) {
-    Child child = start("SuspendsItself").awaitOutput("Test servers");
+    Child child = start(FIXTURE + "SuspendsItself").awaitOutput("Test servers");
     List<ProcessHandle> processes = child.descendants();
     await().atMost(Duration.ofMinutes(1)).until(() -> isAnyStopped(processes));
 
@@ -162,7 +164,7 @@ class ProcessesTest {
   @ValueSource(booleans = {true, false})
   @Sampled(oneIn = 2)
   void childProcessesExitWithTheirServer(boolean isKilled) {
-    Child child = startUnusualFailure("LeavesChildren");
+    Child child = start(UNUSUAL_FIXTURE + "LeavesChildren");
     child.awaitOutput("server-0-1: it has a child");
     List<ProcessHandle> processes = child.descendants();
     assertThat(processes).anyMatch(ProcessesTest::isSleepCommand);

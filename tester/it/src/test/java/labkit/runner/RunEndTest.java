@@ -37,10 +37,10 @@ class RunEndTest {
     List<String> flags =
         new ArrayList<>(List.of("-run", "^" + test + "$|NeverRuns", "-xml", xml()));
     flags.addAll(isJson ? List.of("-json") : List.of());
-    Child child = Child.start(Exits.class, flags.toArray(String[]::new));
+    Printed printed = Printed.run(Exits.class, flags.toArray(String[]::new));
 
-    child.assertFails();
-    assertThat(isJson ? textOfFailedEvents(child) : child.out())
+    printed.assertFails();
+    assertThat(isJson ? textOfFailedEvents(printed) : printed.out())
         .containsSubsequence("panic: " + call, test + " (")
         .contains("(" + location + ")\n")
         .contains("--- FAIL: " + test)
