@@ -36,9 +36,13 @@ public final class SandboxedCompiler {
 
   private static final String ANNOTATIONS_JAR_PREFIX = "jspecify";
 
-  /** Javac reports a full disk as a compile error. Only a long name is the submission's fault. */
+  /**
+   * Javac reports a full disk as a compile error. Only a long name, or a class that exceeds the
+   * sandbox's limit on files, is the submission's fault.
+   */
   private static final Pattern WRITE_ERROR =
-      Pattern.compile("(?m)^\\S.*: error: error while writing \\S+: (?!.*name too long)(.+)$");
+      Pattern.compile(
+          "(?m)^\\S.*: error: error while writing \\S+: (?!.*(?:name too long|File too large))(.+)$");
 
   private static final int MAX_CLASSES = 5_000;
   private static final long MAX_BYTES = 32L << 20;

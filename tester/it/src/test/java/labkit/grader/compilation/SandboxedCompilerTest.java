@@ -162,4 +162,11 @@ class SandboxedCompilerTest {
     assertThat(compileErrors(Sandbox.forOwnCode(), "class " + "A".repeat(300) + " {}"))
         .contains("error while writing");
   }
+
+  @Test
+  void aClassThatExceedsTheLimitOnFilesIsTheSubmissionsFault() throws IOException {
+    String error = "raft/Raft.java:2: error: error while writing Raft: File too large\n";
+
+    assertThat(compileErrors(Sandboxes.rejectingWith(error), "")).isEqualTo(error);
+  }
 }

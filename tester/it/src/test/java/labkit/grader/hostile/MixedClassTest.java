@@ -212,7 +212,7 @@ class MixedClassTest {
     if (result.status() == Status.REVIEW && result.submissionHash().isEmpty()) {
       return HostileSubmission.Outcome.UNREAD;
     }
-    double points = result.points().orElse(1);
+    double points = result.points().orElseThrow();
     return points == 0
         ? HostileSubmission.Outcome.NO_POINTS
         : points == result.maxPoints()
