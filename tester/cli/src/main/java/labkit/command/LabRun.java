@@ -84,11 +84,6 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell)
           }
 
           @Override
-          public boolean maySkip() {
-            return System.getenv(MultiTargetRun.MAY_SKIP_VARIABLE) != null;
-          }
-
-          @Override
           public void beforeExit() {
             if (parsed.isCovered()) {
               reportCoverage(build, parsed.isJson() ? System.err : System.out);

@@ -20,7 +20,7 @@ import org.apache.commons.lang3.RandomStringUtils;
  * the URL keeps out the other users of this machine, and {@link RequestOrigin} keeps out other web
  * sites.
  */
-final class LocalServer implements AutoCloseable {
+class LocalServer implements AutoCloseable {
 
   private static final String LOOPBACK = "127.0.0.1";
   private static final int SECRET_CHARACTERS = 24;

@@ -3,11 +3,11 @@ package labkit.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.KitJar;
@@ -20,19 +20,15 @@ import labkit.runner.Main;
 import labkit.runner.Variable;
 import labkit.solution.KitFiles;
 import org.apache.commons.lang3.ArrayUtils;
+import org.apache.commons.lang3.function.Failable;
 
 /** Runs several labs or commands, each in its own process, since a test run ends its JVM. */
 record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables variables) {
 
   /** Ctrl-C also reaches the child process, which may need this long to print its result. */
-  private static final int GRACE_SECONDS = 5;
+  private static final Duration GRACE = Duration.ofSeconds(5);
 
   private static final String DEFAULT_SEEDS = "1-20";
-
-  /**
-   * Tells a child that the user did not name its lab, so the flags need not select a test there.
-   */
-  static final String MAY_SKIP_VARIABLE = "LAB_MAY_SKIP";
 
   /** Runs the targets until one fails, as make does. Returns that target's exit status, or 0. */
   int run(List<String> targets, List<Lab> labs) throws IOException, InterruptedException {
@@ -121,7 +117,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     LabList.notes(project).forEach(System.err::println);
     List<Integer> statuses = new ArrayList<>();
     for (Lab lab : labs) {
-      int status = runChild(lab.name(), overrides, Map.of(MAY_SKIP_VARIABLE, "1"));
+      int status = runChild(lab.name(), overrides, Map.of(Main.MAY_SKIP_VARIABLE, "1"));
       if (status == Main.EXIT_SKIPPED) {
         noteSkipped(lab, "none of its tests is selected");
       } else if (status != 0 && stopsAtFailure) {
@@ -200,7 +196,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     ProcessBuilder builder = new ProcessBuilder(JvmCaches.labCommand(childArguments));
     builder.environment().putAll(environment);
     Process process = builder.inheritIO().start();
-    Thread shutdownHook = new Thread(() -> awaitExit(process));
+    Thread shutdownHook = new Thread(Failable.asRunnable(() -> awaitExit(process)));
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     int status = process.waitFor();
     Runtime.getRuntime().removeShutdownHook(shutdownHook);
@@ -212,14 +208,10 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     return new ArrayList<>(args.variables().entrySet().stream().map(Object::toString).toList());
   }
 
-  private static void awaitExit(Process process) {
-    try {
-      if (!process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
-        process.destroy();
-        process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+  private static void awaitExit(Process process) throws InterruptedException {
+    if (!process.waitFor(GRACE)) {
+      process.destroy();
+      process.waitFor(GRACE);
     }
   }
 

@@ -1,12 +1,14 @@
 package labkit.command;
 
+import static org.apache.commons.lang3.SystemUtils.IS_OS_MAC;
+import static org.apache.commons.lang3.SystemUtils.IS_OS_WINDOWS;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
@@ -44,7 +46,7 @@ final class Playground {
     ScriptFolder scripts =
         new ScriptFolder(labRun.lab().name(), folder, labRun.shell().program(), initialScript());
     Drafts drafts = new Drafts(project.target().resolve("drafts").resolve(labPackage));
-    try (PlaygroundServer server = new PlaygroundServer(solution, scripts, drafts)) {
+    try (LocalServer server = new LocalServer(new PlaygroundServer(solution, scripts, drafts))) {
       System.out.println(
           "The playground is running at " + server.address() + " (press Ctrl-C to stop)");
       openBrowser(server.address());
@@ -103,17 +105,14 @@ final class Playground {
   }
 
   private void openBrowser(URI address) {
-    String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-    boolean isWindows = system.startsWith("windows");
-    boolean isMac = system.startsWith("mac");
-    if (!isWindows && !isMac && !labRun.shell().hasDisplay()) {
+    if (!IS_OS_WINDOWS && !IS_OS_MAC && !labRun.shell().hasDisplay()) {
       return;
     }
     String page = address.toString();
     List<String> command =
-        isWindows
+        IS_OS_WINDOWS
             ? List.of("rundll32", "url.dll,FileProtocolHandler", page)
-            : List.of(isMac ? "open" : "xdg-open", page);
+            : List.of(IS_OS_MAC ? "open" : "xdg-open", page);
     JvmCaches.tryStartProcess(command); // if this fails, the user can still open the printed URL
   }
 }

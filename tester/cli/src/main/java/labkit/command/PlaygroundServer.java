@@ -12,9 +12,9 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.URI;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,7 +29,8 @@ import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.function.FailableFunction;
 
 /** Serves the {@link Playground}'s files, and answers its requests. */
-final class PlaygroundServer implements AutoCloseable {
+record PlaygroundServer(CurrentSolution solution, ScriptFolder scripts, Drafts drafts)
+    implements HttpHandler {
 
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
@@ -44,35 +45,12 @@ final class PlaygroundServer implements AutoCloseable {
 
   private static final String DEFAULT_CSP = "default-src 'none'; " + HTML_CSP;
 
-  private final CurrentSolution solution;
-  private final ScriptFolder scripts;
-  private final Drafts drafts;
-  private final LocalServer server;
-
   private record Reply(int status, String type, String text) {}
-
-  /** Starts the server on a free port. Drafts are edited scripts that may be unsaved. */
-  PlaygroundServer(CurrentSolution solution, ScriptFolder scripts, Drafts drafts)
-      throws IOException {
-    this.solution = solution;
-    this.scripts = scripts;
-    this.drafts = drafts;
-    server = new LocalServer(this::handle);
-  }
-
-  /** The playground's URL, including the secret. */
-  URI address() {
-    return server.address();
-  }
-
-  @Override
-  public void close() {
-    server.close();
-  }
 
   // ---- HTTP
 
-  private void handle(HttpExchange exchange) throws IOException {
+  @Override
+  public void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       Reply reply = reply(exchange);
       // Drain the body, or a browser that is still sending would report a broken connection.

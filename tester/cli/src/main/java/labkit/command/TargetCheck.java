@@ -1,9 +1,7 @@
 package labkit.command;
 
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -149,12 +147,9 @@ record TargetCheck(
     if (word.endsWith(".jsonl")) {
       return Optional.of("to check a history, use HISTORY=" + word);
     }
-    try {
-      return !word.isEmpty() && Files.exists(Path.of(word))
-          ? Optional.of("a path goes in a variable, such as SOLUTION=FOLDER")
-          : Optional.empty();
-    } catch (InvalidPathException _) {
-      return Optional.empty();
-    }
+    // Unlike Path.of, File accepts any text.
+    return !word.isEmpty() && new File(word).exists()
+        ? Optional.of("a path goes in a variable, such as SOLUTION=FOLDER")
+        : Optional.empty();
   }
 }

@@ -3,7 +3,6 @@ package labkit.command;
 import com.sun.net.httpserver.SimpleFileServer;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,11 +18,10 @@ import labkit.files.FileTree;
  * {@code make timeline}: serves the timelines on the loopback address, for a browser that reaches
  * this machine only through a forwarded port.
  */
-final class TimelineServer implements AutoCloseable {
+final class TimelineServer extends LocalServer {
 
   static final String NAME = "timeline";
 
-  private final LocalServer server;
   private final Path newest;
 
   /** Starts the server on a free port. */
@@ -34,7 +32,7 @@ final class TimelineServer implements AutoCloseable {
                 new UsageException(
                     "%s has no timeline yet; run a failing test, or its replay command"
                         .formatted(project.timelines())));
-    server = new LocalServer(SimpleFileServer.createFileHandler(project.timelines().toRealPath()));
+    super(SimpleFileServer.createFileHandler(project.timelines().toRealPath()));
   }
 
   /** Runs until the user ends the process. */
@@ -68,11 +66,6 @@ final class TimelineServer implements AutoCloseable {
         .max(Comparator.comparingLong(file -> file.toFile().lastModified()));
   }
 
-  /** The URL of the list of files, including the secret. */
-  URI address() {
-    return server.address();
-  }
-
   void printAddresses(PrintStream out) {
     String name =
         URLEncoder.encode(newest.getFileName().toString(), StandardCharsets.UTF_8)
@@ -84,10 +77,5 @@ final class TimelineServer implements AutoCloseable {
             "  ssh -N -L %1$d:%2$s:%1$d HOST".formatted(address().getPort(), address().getHost()),
             "Press Ctrl-C to stop.")
         .forEach(out::println);
-  }
-
-  @Override
-  public void close() {
-    server.close();
   }
 }

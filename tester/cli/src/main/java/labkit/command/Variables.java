@@ -42,8 +42,6 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
           "(JAVA|JDK|MAVEN|MVN|MAKE|LC|XDG)(_.*)?|CDPATH|CI|HOME|LANG|LANGUAGE|NO_COLOR|PATH|SHELL"
               + "|TERM|TMPDIR|TZ|V");
 
-  private static final Set<String> FLAG_VARIABLES = FlagParser.variableNames();
-
   private static final Pattern WATCH_IN_RUN =
       Pattern.compile("(?<!\\S)" + CommandLineArgs.WATCH_FLAG + "(?!\\S)");
 
@@ -172,7 +170,7 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
    * variables belong to other programs.
    */
   private static Optional<String> intendedName(String name) {
-    return FLAG_VARIABLES.stream()
+    return FlagParser.variableNames().stream()
         .filter(known -> warnsIfIgnored(Variable.valueOf(known)))
         .filter(known ->
             known.equalsIgnoreCase(name) || name.equals(known + "S") || known.equals(name + "S"))

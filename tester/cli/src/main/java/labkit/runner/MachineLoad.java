@@ -1,7 +1,5 @@
 package labkit.runner;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,23 +28,6 @@ final class MachineLoad {
 
   /** Covers a test's deadline of about 10 s, plus a few seconds to write a failure's timeline. */
   private static final Duration SAMPLE_WINDOW = Duration.ofSeconds(15);
-
-  /** Reads the load of the whole machine, or of the container that this process runs in. */
-  static final class Meter {
-
-    private final OperatingSystemMXBean system =
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-
-    Meter() {
-      system.getCpuLoad(); // starts the first interval
-    }
-
-    /** The share of all cores that was used since the last call; 0 if the system does not say. */
-    double read() {
-      double load = system.getCpuLoad();
-      return load > 0 ? load : 0;
-    }
-  }
 
   private record Sample(long nanos, double load, boolean isStalled) {}
 

@@ -22,7 +22,10 @@ public final class Main {
   private static final int EXIT_FAILED = 1;
   private static final int EXIT_USAGE = 2;
 
-  /** Only for a run whose hooks {@linkplain Hooks#maySkip allow it}. The number is Automake's. */
+  /** Tells a run that the user did not name its lab, so the flags need not select a test there. */
+  public static final String MAY_SKIP_VARIABLE = "LAB_MAY_SKIP";
+
+  /** Only for a run with {@link #MAY_SKIP_VARIABLE}. The number is Automake's. */
   public static final int EXIT_SKIPPED = 77;
 
   private Main() {}
@@ -34,11 +37,6 @@ public final class Main {
     /** Compiles the tests while the first worker boots. A nonzero result is the exit status. */
     default int compile() throws IOException {
       return 0;
-    }
-
-    /** Whether to exit quietly, instead of failing, if the flags select no test. */
-    default boolean maySkip() {
-      return false;
     }
 
     /** Called after the result has been printed. */
@@ -96,7 +94,7 @@ public final class Main {
               .toList());
       return 0;
     }
-    if (suite.selected().isEmpty() && hooks.maySkip()) {
+    if (suite.selected().isEmpty() && System.getenv(MAY_SKIP_VARIABLE) != null) {
       return EXIT_SKIPPED;
     }
     reporter.commandStarted(suite);

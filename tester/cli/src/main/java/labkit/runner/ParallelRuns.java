@@ -1,5 +1,7 @@
 package labkit.runner;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +57,9 @@ final class ParallelRuns extends CommandRuns {
 
   /** Runs until it is interrupted. */
   private void sampleLoad(long runCount) {
-    MachineLoad.Meter meter = new MachineLoad.Meter();
+    // It covers the whole machine, or the container that this process runs in.
+    OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    system.getCpuLoad(); // starts the first interval
     long startNanos = System.nanoTime();
     try {
       while (true) {
@@ -63,7 +67,9 @@ final class ParallelRuns extends CommandRuns {
         Thread.sleep(SAMPLE_INTERVAL);
         long now = System.nanoTime();
         synchronized (this) {
-          load.addSample(now, meter.read(), Duration.ofNanos(now - before).minus(SAMPLE_INTERVAL));
+          double cpu = system.getCpuLoad(); // negative or NaN if the system does not say
+          load.addSample(
+              now, cpu > 0 ? cpu : 0, Duration.ofNanos(now - before).minus(SAMPLE_INTERVAL));
           showProgress(runCount, Reporter.secondsSince(startNanos));
         }
         pool.wake();

@@ -1,7 +1,5 @@
 package labkit.runner;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import labkit.events.Plurals;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /**
  * The display of {@code -watch}: as much of the first failure as fits, and the names of all failed
@@ -152,10 +151,10 @@ public final class WatchScreen {
     try {
       Process size =
           new ProcessBuilder("stty", "size").redirectInput(ProcessBuilder.Redirect.INHERIT).start();
-      String rowsAndColumns = new String(size.getInputStream().readAllBytes(), US_ASCII);
-      int rows = Integer.parseInt(rowsAndColumns.replaceFirst("(?s)\\s.*", ""));
+      String rowsAndColumns = size.inputReader().readAllAsString();
+      int rows = NumberUtils.toInt(rowsAndColumns.replaceFirst("(?s)\\s.*", ""));
       return rows > 0 ? rows : DEFAULT_HEIGHT; // a terminal without a window reports 0
-    } catch (IOException | NumberFormatException _) {
+    } catch (IOException _) {
       return DEFAULT_HEIGHT;
     }
   }

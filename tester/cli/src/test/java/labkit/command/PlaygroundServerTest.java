@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlaygroundServerTest {
 
   private final CurrentSolution solution = new CurrentSolution();
-  private PlaygroundServer server;
+  private LocalServer server;
 
   @TempDir private Path scripts;
   @TempDir private Path drafts;
@@ -37,10 +37,11 @@ class PlaygroundServerTest {
   @BeforeEach
   void start() throws IOException {
     server =
-        new PlaygroundServer(
-            solution,
-            new ScriptFolder("raft1", scripts, "make", Optional.empty()),
-            new Drafts(drafts));
+        new LocalServer(
+            new PlaygroundServer(
+                solution,
+                new ScriptFolder("raft1", scripts, "make", Optional.empty()),
+                new Drafts(drafts)));
   }
 
   @AfterEach
