@@ -31,7 +31,6 @@ public record PatchedSolution(
 
   private static final Path COPIES = Path.of("target", "mutants");
   private static final Pattern ASSERTION = Pattern.compile("(?m)^ *assert [^;]*;$");
-  private static final Pattern NOT_NEWLINE = Pattern.compile("[^\n]");
 
   public PatchedSolution {
     patches = List.copyOf(patches);
@@ -139,9 +138,7 @@ public record PatchedSolution(
 
   /** Replaces assert statements with blank lines, so that line numbers are preserved. */
   static String withoutAssertions(String source) {
-    return ASSERTION
-        .matcher(source)
-        .replaceAll(found -> NOT_NEWLINE.matcher(found.group()).replaceAll(""));
+    return ASSERTION.matcher(source).replaceAll(found -> found.group().replaceAll("[^\n]", ""));
   }
 
   @Override

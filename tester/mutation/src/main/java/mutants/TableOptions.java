@@ -1,6 +1,5 @@
 package mutants;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -17,6 +16,8 @@ import labkit.sandbox.Isolation;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Validate;
 import org.apache.commons.lang3.function.Failable;
+import org.apache.commons.lang3.function.FailableBiFunction;
+import org.apache.commons.lang3.function.FailableToIntFunction;
 import org.apache.commons.lang3.math.NumberUtils;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -52,21 +53,18 @@ public final class TableOptions {
   @Option(names = "-shard", description = "I/N: run every Nth solution, starting with the Ith")
   String shard = "1/1";
 
-  /** A program's body, which returns its exit status. */
-  public interface Program {
-    int run(TableOptions options) throws Exception;
-  }
-
   /** Parses the arguments, runs the program, and exits with its status. */
-  public static void run(String[] arguments, Program program) throws Exception {
+  public static void run(String[] arguments, FailableToIntFunction<TableOptions, Exception> program)
+      throws Exception {
     System.exit(exitStatus(program, arguments)); // don't wait for the threads that watch workers
   }
 
-  static int exitStatus(Program program, String... arguments) throws Exception {
+  static int exitStatus(FailableToIntFunction<TableOptions, Exception> program, String... arguments)
+      throws Exception {
     TableOptions options = new TableOptions();
     try {
       new CommandLine(options).parseArgs(arguments);
-      return program.run(options);
+      return program.applyAsInt(options);
     } catch (CommandLine.ParameterException | IllegalArgumentException e) {
       System.err.println(e.getMessage());
       return 2;
@@ -129,14 +127,11 @@ public final class TableOptions {
     return select(racesOnly ? Catalog.raceMutants() : Catalog.nonRaceMutants());
   }
 
-  /** Makes the runs for one row of a table. */
-  public interface Measurement<S, R> {
-    R measure(S solution, Runner runner) throws IOException, InterruptedException;
-  }
-
   /** Measures the solutions on the engine's pool, and prints their rows in the original order. */
   public <S, R> List<R> printRows(
-      List<S> solutions, Measurement<S, R> measurement, Function<R, String> row)
+      List<S> solutions,
+      FailableBiFunction<S, Runner, R, Exception> measure,
+      Function<R, String> row)
       throws InterruptedException {
     MemoryBudget memory = MemoryBudget.forOwnCode(Machine.LOCAL.memoryMb(), Role.SWEEP.heapMb());
     CompletableFuture<Exception> problem = new CompletableFuture<>();
@@ -149,7 +144,7 @@ public final class TableOptions {
     Function<S, Pool.Job> jobFor =
         solution ->
             runner -> {
-              R result = Failable.get(() -> measurement.measure(solution, runner));
+              R result = Failable.apply(measure, solution, runner);
               synchronized (printed) {
                 waiting.put(solution, result);
                 while (!waiting.isEmpty() && waiting.containsKey(solutions.get(printed.size()))) {
