@@ -56,7 +56,6 @@ final class CheckCommand extends GraderCommand.Subcommand {
   @Option(
       names = "--isolation",
       paramLabel = "LEVEL",
-      defaultValue = "box",
       description = "The sandbox level: ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
   private Isolation isolation = Isolation.BOX;
 
@@ -69,13 +68,7 @@ final class CheckCommand extends GraderCommand.Subcommand {
   @Override
   public Integer call() throws Exception {
     TestList testList = TestList.read(project());
-    Optional<Path> planFile = planFile();
-    Optional<Plan> plan =
-        planFile.isEmpty()
-            ? Optional.empty()
-            : Optional.of(PlanReview.read(planFile.get(), testList, System.err::println));
-    plan.ifPresent(
-        it -> new UnreachablePoints(it, testList).warnings().forEach(System.err::println));
+    Optional<Plan> plan = readPlan(testList);
     Set<RaftImplementation> rafts =
         plan.map(each -> each.rafts(testList)).orElse(Set.of(RaftImplementation.OWN));
     List<Lab> planLabs = plan.map(each -> each.labs(testList)).orElse(List.of());
@@ -169,10 +162,15 @@ final class CheckCommand extends GraderCommand.Subcommand {
   }
 
   /** Without a choice, a course's only plan applies. */
-  private Optional<Path> planFile() throws IOException {
+  private Optional<Plan> readPlan(TestList testList) throws IOException {
     Assignments assignments = MakeVariables.assignments();
     List<Path> plans =
         assignment == null ? assignments.plans() : List.of(assignments.planNamed(assignment));
-    return plans.size() == 1 ? Optional.of(plans.getFirst()) : Optional.empty();
+    if (plans.size() != 1) {
+      return Optional.empty();
+    }
+    Plan plan = PlanReview.read(plans.getFirst(), testList, System.err::println);
+    new UnreachablePoints(plan, testList).warnings().forEach(System.err::println);
+    return Optional.of(plan);
   }
 }

@@ -1,6 +1,9 @@
 package labkit.course;
 
 import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import labkit.events.Plurals;
 import labkit.grader.grades.PlainText;
 import labkit.runner.ProgressLine;
@@ -22,7 +25,8 @@ final class GradingProgress implements AutoCloseable {
   private final boolean isTerminal = "1".equals(System.getenv("GRADE_TERMINAL"));
 
   private final long maxRunsPerSubmission;
-  private final Thread printer;
+  private final ScheduledExecutorService printer =
+      Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("progress").factory());
 
   // Guarded by this.
   private String label;
@@ -41,7 +45,8 @@ final class GradingProgress implements AutoCloseable {
     this.label = label;
     total = submissions;
     this.maxRunsPerSubmission = maxRunsPerSubmission;
-    printer = Thread.ofVirtual().name("progress").start(this::printPeriodically);
+    long delayMs = isTerminal ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS;
+    var _ = printer.scheduleWithFixedDelay(this::print, delayMs, delayMs, TimeUnit.MILLISECONDS);
   }
 
   /** Adds the audits that will follow this phase to the time left. */
@@ -67,17 +72,8 @@ final class GradingProgress implements AutoCloseable {
     finishedCount++;
   }
 
-  private void printPeriodically() {
-    try {
-      while (true) {
-        Thread.sleep(isTerminal ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS);
-        synchronized (this) {
-          screen.showNow(line());
-        }
-      }
-    } catch (InterruptedException _) {
-      // close() ends the loop.
-    }
+  private synchronized void print() {
+    screen.showNow(line());
   }
 
   synchronized String line() {
@@ -108,7 +104,7 @@ final class GradingProgress implements AutoCloseable {
 
   @Override
   public void close() {
-    printer.interrupt();
+    printer.shutdown();
     clear();
   }
 }

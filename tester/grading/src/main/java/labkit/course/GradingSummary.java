@@ -2,9 +2,9 @@ package labkit.course;
 
 import java.util.Locale;
 import labkit.events.Plurals;
-import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
+import org.apache.commons.lang3.StringUtils;
 
 /** Counts submissions by status, and formats the lines that report them. */
 final class GradingSummary {
@@ -49,10 +49,7 @@ final class GradingSummary {
   }
 
   static String lineFor(SubmissionResult result) {
-    String grade =
-        result.points().isPresent()
-            ? PlainText.formatScore(result.points().getAsDouble(), result.maxPoints())
-            : "no grade";
+    String grade = StringUtils.defaultIfEmpty(result.score(), "no grade");
     String why = result.why().isEmpty() ? "" : ": " + result.why().getFirst();
     return "%s\t%s\t%s\t%s%s"
         .formatted(

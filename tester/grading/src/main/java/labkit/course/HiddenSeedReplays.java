@@ -57,10 +57,6 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
     return Optional.of("RAFT=lib/raft.jar").filter(_ -> plan.givenPackages().contains("raft"));
   }
 
-  private Plan plan() {
-    return stored.scorer().plan();
-  }
-
   /** What it takes to repeat a graded run. */
   record GradedRun(long seed, RaftImplementation raft, String hashVariable) {}
 
@@ -70,7 +66,8 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
     Path folder = results.submissionFolder(submissionId);
 
     int seeds =
-        plan()
+        stored
+            .plan()
             .test(test)
             .orElseThrow(() -> new UsageException("the plan has no test " + test))
             .seeds();
@@ -90,7 +87,7 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
   }
 
   private RaftImplementation countedRaft(String test, RunJournal journal) {
-    return plan().parts().stream()
+    return stored.plan().parts().stream()
         .flatMap(part ->
             part.tests().stream()
                 .filter(planned -> planned.name().equals(test))
@@ -103,7 +100,7 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
       String submissionHash, String test, int seedNumber, RunJournal journal) {
     RaftImplementation raft = countedRaft(test, journal);
     return new GradedRun(
-        key.forSubmission(submissionHash).seed(plan().name(), test, seedNumber),
+        key.forSubmission(submissionHash).seed(stored.plan().name(), test, seedNumber),
         raft,
         journal.find(new RunKey(test, raft, seedNumber)).map(StoredRun::hashVariable).orElse(""));
   }
@@ -121,7 +118,7 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
     new ClassOutputs(results).hideFromGit(results.ids());
     assignment.retireSeeds();
     ClassResults all = ClassResults.read(results.path());
-    Set<String> withheld = stored.scorer().testList().withheldBy(plan().adaptations());
+    Set<String> withheld = stored.scorer().testList().withheldBy(stored.plan().adaptations());
     for (SubmissionResult result : all.results()) {
       List<Replay> replays = new ArrayList<>(revealedReplays(all.folder(result), result));
       replays.addAll(publicReplays(all.folder(result), result));
@@ -143,7 +140,7 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
     for (TestResult test : result.tests()) {
       Optional<String> variables =
           countedRaft(test.name(), journal) == RaftImplementation.GIVEN
-              ? kitRaftVariable(plan(), folder)
+              ? kitRaftVariable(stored.plan(), folder)
               : Optional.of("");
       for (FailureGroup failure : test.failures()) {
         GradedRun run = gradedRun(result.submissionHash(), test.name(), failure.run(), journal);

@@ -22,6 +22,7 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Submission;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Points out what file names cannot settle: whether new files under a known name are really a
@@ -48,10 +49,7 @@ record IdentityNotes(ResultsFolder resultsFolder) {
     if (isSameSubmission || earlier.status() == Status.INCOMPLETE) {
       return Optional.empty();
     }
-    String grade =
-        earlier.points().isPresent()
-            ? PlainText.formatScore(earlier.points().getAsDouble(), earlier.maxPoints())
-            : "awaiting review";
+    String grade = StringUtils.defaultIfEmpty(earlier.score(), "awaiting review");
     String source = IntakeFile.read(folder).map(it -> ", from " + it.source()).orElse("");
     String reason =
         submission.needsReview()

@@ -3,7 +3,6 @@ package labkit.course;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import labkit.files.HomeFolder;
 import labkit.grader.Assignments;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
@@ -33,15 +32,11 @@ final class MakeVariables {
    * and passes the original one in GRADE_FROM.
    */
   static Path resolvePath(String path) {
-    return workingFolder().resolve(HomeFolder.expand(path));
+    return assignments().resolve(path);
   }
 
   static Assignments assignments() {
-    return new Assignments(workingFolder());
-  }
-
-  private static Path workingFolder() {
-    return Path.of(StringUtils.defaultString(System.getenv("GRADE_FROM")));
+    return new Assignments(Path.of(StringUtils.defaultString(System.getenv("GRADE_FROM"))));
   }
 
   /** The value of the option's variable; null unless it was given on the command line. */

@@ -144,13 +144,9 @@ record PendingGrades(GradingSettings settings) {
         submission.intake(settings.kit().hash(), Status.INCOMPLETE, List.of(NOT_STARTED));
     pending.write(row);
     new StudentsFile(submission.students()).write(row);
-    new AboutFile(submission.id(), submission.name(), allowedCode(submission), submission.notes())
-        .write(row);
+    List<String> allowed = settings.plan().allowedCode(submission.id());
+    new AboutFile(submission.id(), submission.name(), allowed, submission.notes()).write(row);
     access.record(); // last, so that a crash cannot vouch for an old intake
     return pending;
-  }
-
-  private List<String> allowedCode(Submission submission) {
-    return settings.plan().allowedCode(submission.id());
   }
 }

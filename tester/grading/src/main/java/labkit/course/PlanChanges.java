@@ -34,8 +34,8 @@ final class PlanChanges {
 
   /** Changes an instructor's plan file, and prints what is different. */
   static void apply(Path file, Plan before, Plan after) throws IOException {
-    PlanFile.update(file, before, after);
     if (!after.equals(before)) {
+      PlanFile.update(file, after);
       System.out.println("changed " + file + ":");
       describe(before, after).forEach(System.out::println);
     }

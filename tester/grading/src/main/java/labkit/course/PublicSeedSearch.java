@@ -295,17 +295,18 @@ final class PublicSeedSearch {
     }
 
     Duration deadline = settings.machine().now().plus(MAX_TIME_PER_TEST);
-    SearchBudget.Share share = budget.takeShare();
+    long leftMs = budget.takeShareMs();
+    // The first run is always allowed, because it reproduces any failure that happens each time.
     for (int seed = 1;
         seed <= lastSeed
             && !unreproduced.isEmpty()
-            && share.allowsAnotherRun()
+            && (seed == 1 || leftMs > 0)
             && settings.machine().now().compareTo(deadline) < 0;
         seed++) {
       // The run is not stored, so the key's Raft is a placeholder. The class path selects the Raft.
       RunKey key = new RunKey(test.name(), RaftImplementation.OWN, seed);
       StoredRun run = settings.request(classPath, identity, key, seed).runOn(runner);
-      share.charge(run.cpuMs());
+      leftMs -= run.cpuMs();
       progress.countRun();
       for (String seen : groupingKeys(run)) {
         Replay replay = unreproduced.remove(seen);
@@ -317,7 +318,7 @@ final class PublicSeedSearch {
         }
       }
     }
-    share.returnRemainder();
+    budget.returnRemainder(leftMs);
     found.addAll(unreproduced.values());
     return found;
   }

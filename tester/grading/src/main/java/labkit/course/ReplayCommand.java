@@ -3,7 +3,6 @@ package labkit.course;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -142,7 +141,7 @@ final class ReplayCommand extends GraderCommand.Subcommand {
   private RaftImplementation compiledRaft(Plan plan, TestList tests, Path folder) {
     return plan.rafts(tests).stream()
         .filter(raft -> KitClasses.isCompiled(folder, raft, tests.lab(test)))
-        .min(Comparator.comparing(raft -> raft != RaftImplementation.OWN))
+        .findFirst() // OWN comes first
         .orElseThrow(this::notCompiled);
   }
 

@@ -61,12 +61,11 @@ final class RunCommand extends GraderCommand.Subcommand {
   @Option(
       names = "--public-seeds",
       paramLabel = "N",
-      defaultValue = "200",
       description = {
         "Searches seeds 1 to N for commands that let students reproduce their failures;",
         "default: ${DEFAULT-VALUE}. Use 0 to skip the search."
       })
-  private int publicSeedCount;
+  private int publicSeedCount = 200;
 
   @Option(
       names = "--replay-budget",

@@ -46,23 +46,20 @@ final class SlurmCommand extends GraderCommand.Subcommand {
   @Option(
       names = "--cpus",
       paramLabel = "N",
-      defaultValue = "2",
       description = "CPUs per job; default: ${DEFAULT-VALUE}.")
-  private int cpus;
+  private int cpus = 2;
 
   @Option(
       names = "--memory",
       paramLabel = "SIZE",
-      defaultValue = "8G",
       description = "Memory per job, ideally 4G per CPU; default: ${DEFAULT-VALUE}.")
-  private String memory = "";
+  private String memory = "8G";
 
   @Option(
       names = "--minutes",
       paramLabel = "N",
-      defaultValue = "240",
       description = "Time limit per job; default: ${DEFAULT-VALUE}.")
-  private int minutes;
+  private int minutes = 240;
 
   /** Which submissions {@code submit.sh} is about to queue. */
   enum Selection {

@@ -10,7 +10,6 @@ final class VisibilityOption {
   @Option(
       names = "--visibility",
       paramLabel = "WHEN",
-      defaultValue = "visible",
       description = {
         "When Gradescope shows students their results; default: ${DEFAULT-VALUE}.",
         "One of ${COMPLETION-CANDIDATES}."

@@ -296,7 +296,7 @@ public record Assignments(Path workingFolder) {
     return workingFolder.resolve(FOLDER);
   }
 
-  private Path resolve(String typed) {
+  public Path resolve(String typed) {
     return workingFolder.resolve(HomeFolder.expand(typed));
   }
 

@@ -126,11 +126,8 @@ public record ResultCalculator(Scorer scorer, SeedRounds rounds, ResultsFolder r
 
   /** The stored result; empty unless it is readable and has the status GRADED. */
   private Optional<SubmissionResult> storedGrade(String id) throws IOException {
-    return storedResult(id).filter(before -> before.status() == Status.GRADED);
-  }
-
-  private Optional<SubmissionResult> storedResult(String id) throws IOException {
-    return SubmissionResult.tryRead(resultsFolder.submissionFolder(id));
+    return SubmissionResult.tryRead(resultsFolder.submissionFolder(id))
+        .filter(before -> before.status() == Status.GRADED);
   }
 
   private static boolean hasSameInputs(SubmissionResult one, SubmissionResult other) {

@@ -32,7 +32,8 @@ public record ResultsLocks(Path results) {
     if (isReadOnly || !HELD.get().add(results)) {
       return action.get();
     }
-    try (ProcessLock _ = acquire()) {
+    String notice = "waiting for another command to finish updating " + results;
+    try (ProcessLock _ = ProcessLock.await(() -> tryAcquire(FOLDER_LOCK), notice)) {
       return action.get();
     } finally {
       HELD.get().remove(results);
@@ -44,11 +45,6 @@ public record ResultsLocks(Path results) {
       action.run();
       return true;
     });
-  }
-
-  private ProcessLock acquire() throws IOException {
-    return ProcessLock.await(
-        () -> tryAcquire(FOLDER_LOCK), "waiting for another command to finish updating " + results);
   }
 
   public boolean haveBeenUsed() {

@@ -1,6 +1,7 @@
 package labkit.grader;
 
 import java.io.IOException;
+import org.apache.commons.lang3.function.Failable;
 
 /** Lets work stop cleanly when a signal such as Ctrl-C shuts down the JVM. */
 public final class Signals {
@@ -32,11 +33,7 @@ public final class Signals {
             .unstarted(() -> {
               isShuttingDown = true;
               stop.run();
-              try {
-                workThread.join(SHUTDOWN_TIMEOUT_MS);
-              } catch (InterruptedException _) {
-                // Exit without waiting.
-              }
+              Failable.run(() -> workThread.join(SHUTDOWN_TIMEOUT_MS));
               System.err.println("interrupted; rerun the same command to resume");
             });
     try {

@@ -15,7 +15,6 @@ import labkit.grader.BatchScheduler.Turn;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
-import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.RunKey;
@@ -85,16 +84,12 @@ public final class SubmissionRuns implements RunSource {
 
   @Override
   public synchronized Optional<Job> claimJob() {
-    return scheduler.claimBatch().map(this::jobFor);
+    return scheduler.claimBatch().map(batch -> runner -> runBatch(batch, runner));
   }
 
   @Override
   public synchronized Optional<Job> helpWithTest() {
-    return scheduler.shareBatch().map(this::jobFor);
-  }
-
-  private Job jobFor(SeedBatch batch) {
-    return runner -> runBatch(batch, runner);
+    return scheduler.shareBatch().map(batch -> runner -> runBatch(batch, runner));
   }
 
   @Override
@@ -161,18 +156,13 @@ public final class SubmissionRuns implements RunSource {
 
   /** The request for a run, with which a caller can also repeat it. */
   public GradedRequest request(RunKey key) {
-    return settings.request(classPath(key.raft()), store().identityOf(key), key, seed(key));
-  }
-
-  private long seed(RunKey key) {
-    return settings.seedKey().seed(settings.plan().name(), key.test(), key.seedNumber());
+    String classPath =
+        Objects.requireNonNull(settings.classPaths(id).get(key.raft()), id + " has no classes");
+    long seed = settings.seedKey().seed(settings.plan().name(), key.test(), key.seedNumber());
+    return settings.request(classPath, store().identityOf(key), key, seed);
   }
 
   private RunStore store() {
     return Objects.requireNonNull(store);
-  }
-
-  private String classPath(RaftImplementation raft) {
-    return Objects.requireNonNull(settings.classPaths(id).get(raft), id + " has no classes");
   }
 }

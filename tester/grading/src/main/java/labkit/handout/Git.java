@@ -3,15 +3,14 @@ package labkit.handout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import labkit.UsageException;
 import labkit.events.OneLine;
+import org.apache.commons.lang3.function.Failable;
 
 /** Runs git in a folder, with some extra environment variables. */
 record Git(Path folder, Map<String, String> environment) {
@@ -40,18 +39,11 @@ record Git(Path folder, Map<String, String> environment) {
     FutureTask<String> errors = new FutureTask<>(process.errorReader(UTF_8)::readAllAsString);
     Thread.ofVirtual().name("git-errors").start(errors);
     byte[] output = process.getInputStream().readAllBytes();
-    try {
-      if (process.waitFor() != 0) {
-        String reason = errors.get().lines().findFirst().orElse("no reason given");
-        throw new UsageException("REPO: git failed: " + OneLine.of(reason));
-      }
-      return output;
-    } catch (ExecutionException e) {
-      throw new IOException(e);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while waiting for git");
+    if (Failable.get(process::waitFor) != 0) {
+      String reason = Failable.get(errors::get).lines().findFirst().orElse("no reason given");
+      throw new UsageException("REPO: git failed: " + OneLine.of(reason));
     }
+    return output;
   }
 
   private Process start(List<String> arguments) {

@@ -5,7 +5,6 @@ import static java.util.Map.entry;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -225,7 +224,7 @@ final class HandoutLibraries {
       throws IOException {
     for (Path file : HandoutWriter.filesIn(root)) {
       Path path = root.relativize(file);
-      String name = path.toString().replace(File.separatorChar, '/');
+      String name = Archive.entryName(root, file);
       if (isWanted.test(path) && isForStudents(name)) {
         entries.put(name, Files.readAllBytes(file));
       }

@@ -28,11 +28,7 @@ final class CanvasGradebook extends Layout {
   private final List<LmsFileName> uploads;
   private final IdIndex users;
 
-  CanvasGradebook(
-      Sheet sheet,
-      List<Integer> idColumns,
-      List<StoredSubmission> submissions,
-      GradebookOptions options) {
+  CanvasGradebook(Sheet sheet, List<StoredSubmission> submissions, GradebookOptions options) {
     int userColumn = sheet.column("ID").orElseThrow();
     StudentNames names = StudentNames.in(sheet);
     if (!names.columns().contains(0) || userColumn != (names.columns().contains(1) ? 2 : 1)) {
@@ -47,7 +43,7 @@ final class CanvasGradebook extends Layout {
     // One student's number at the university can be another's user number in Canvas.
     boolean isIdChosen = options.idColumn() != null;
     List<Integer> columns =
-        idColumns.stream().filter(it -> it != userColumn || isIdChosen).toList();
+        sheet.idColumns().stream().filter(it -> it != userColumn || isIdChosen).toList();
     AuthorIndex authors =
         new AuthorIndex(
             IdIndex.of(sheet, students, columns),

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
@@ -15,12 +14,12 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.io.FilenameUtils;
 import org.apache.commons.io.function.IOUnaryOperator;
 
-/** Builds a flat zip of feedback pages. The same pages always give the same bytes. */
+/** Packs a feedback page for an LMS. The same page always gives the same bytes. */
 final class FeedbackZip {
 
   private static final String PAGE = "feedback.html";
 
-  private final Map<String, byte[]> files = new LinkedHashMap<>();
+  private FeedbackZip() {}
 
   /** The extension of an archive, or {@code .html} for any other file. */
   static String extensionLike(String fileName) {
@@ -33,19 +32,15 @@ final class FeedbackZip {
     };
   }
 
-  /**
-   * Adds a page, unless its name is taken. If the name is an archive's, the page goes inside one.
-   */
-  void add(String name, String page) throws IOException {
+  /** The contents of the file with this name. If that is an archive's, the page goes inside. */
+  static byte[] pack(String name, String page) throws IOException {
     byte[] html = page.getBytes(UTF_8);
-    files.putIfAbsent(
-        name,
-        switch (extensionLike(name)) {
-          case ".zip" -> Archive.compress(Map.of(PAGE, html));
-          case ".tar" -> tar(html, out -> out);
-          case ".tgz" -> tar(html, GZIPOutputStream::new);
-          default -> html;
-        });
+    return switch (extensionLike(name)) {
+      case ".zip" -> Archive.compress(Map.of(PAGE, html));
+      case ".tar" -> tar(html, out -> out);
+      case ".tgz" -> tar(html, GZIPOutputStream::new);
+      default -> html;
+    };
   }
 
   private static byte[] tar(byte[] page, IOUnaryOperator<OutputStream> compression)
@@ -60,13 +55,5 @@ final class FeedbackZip {
       tar.closeArchiveEntry();
     }
     return file.toByteArray();
-  }
-
-  int size() {
-    return files.size();
-  }
-
-  byte[] finish() throws IOException {
-    return Archive.compress(files);
   }
 }

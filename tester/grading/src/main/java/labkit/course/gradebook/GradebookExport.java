@@ -2,6 +2,7 @@ package labkit.course.gradebook;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -27,9 +28,11 @@ import labkit.course.results.ClassResults;
 import labkit.events.Plurals;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
+import labkit.packaging.Archive;
 import org.apache.commons.io.function.IOFunction;
 import org.apache.commons.lang3.StringUtils;
 
@@ -51,8 +54,8 @@ public final class GradebookExport {
   private final Layout layout;
   private final IOFunction<SubmissionResult, String> feedbackPages;
   private final GradebookFindings findings = new GradebookFindings();
-  private final FeedbackZip feedback = new FeedbackZip();
-  private final FeedbackZip manualFeedback = new FeedbackZip();
+  private final Map<String, byte[]> feedback = new LinkedHashMap<>();
+  private final Map<String, byte[]> manualFeedback = new LinkedHashMap<>();
   private final Map<String, Set<String>> idsByDoubt = new LinkedHashMap<>();
   private final double highestEarlierGrade;
   private final List<Row> graded = new ArrayList<>();
@@ -88,9 +91,10 @@ public final class GradebookExport {
     if (submissions.isEmpty()) {
       throw new UsageException(resultsFolder + " has no submissions; grade the class first");
     }
-    Layout layout = Layout.of(sheet, sheet.columns(isIdHeading), submissions, options);
-    GradebookExport export =
-        new GradebookExport(layout, ClassReport.feedbackWithPublicSeeds(all, testList));
+    Layout layout = Layout.of(sheet, submissions, options);
+    // These pages go to students, so they contain no secret seed, even after reveal.
+    var pages = ClassReport.feedback(all, testList, ReplaysFile::withoutRevealed);
+    GradebookExport export = new GradebookExport(layout, pages);
     Map<Row, List<StoredSubmission>> byStudent = export.match(submissions);
     for (Row student : layout.students) {
       export.addStudent(student, byStudent.getOrDefault(student, List.of()));
@@ -192,9 +196,9 @@ public final class GradebookExport {
     String page = ID_IN_CLASS_PATH.matcher(feedbackPages.apply(result)).replaceAll("/...");
     Optional<String> name = layout.feedbackName(student, submission);
     if (name.isPresent()) {
-      feedback.add(name.get(), page);
+      feedback.putIfAbsent(name.get(), FeedbackZip.pack(name.get(), page));
     } else {
-      manualFeedback.add(layout.manualFeedbackName(student), page);
+      manualFeedback.put(layout.manualFeedbackName(student), page.getBytes(StandardCharsets.UTF_8));
       findings.add(Kind.MANUAL_FEEDBACK, describe(student));
     }
   }
@@ -226,7 +230,7 @@ public final class GradebookExport {
         listIfEdited(all.resultsFolder(), table.getKey(), table.getValue());
       }
     }
-    IOFunction<SubmissionResult, String> pages = ClassReport.feedback(all, testList);
+    IOFunction<SubmissionResult, String> pages = ClassReport.feedback(all, testList, it -> it);
     boolean hasUncheckedPages = false;
     for (SubmissionResult result : all.results()) {
       Path row = all.folder(result);
@@ -283,15 +287,15 @@ public final class GradebookExport {
           "Matched submissions by what follows %s in their names.".formatted(Sheet.quote(prefix)));
     }
     findings.addSummary("Grades: " + files.path(Output.GRADES));
-    if (feedback.size() > 0) {
-      contents.put(Output.FEEDBACK, feedback.finish());
+    if (!feedback.isEmpty()) {
+      contents.put(Output.FEEDBACK, Archive.compress(feedback));
       findings.addSummary(
           "Feedback: %s (%s)"
               .formatted(
                   files.path(Output.FEEDBACK), Plurals.of(feedback.size(), "file", "files")));
     }
-    if (manualFeedback.size() > 0) {
-      contents.put(Output.MANUAL_FEEDBACK, manualFeedback.finish());
+    if (!manualFeedback.isEmpty()) {
+      contents.put(Output.MANUAL_FEEDBACK, Archive.compress(manualFeedback));
       findings.addSummary("Feedback to send yourself: " + files.path(Output.MANUAL_FEEDBACK));
     }
     files.write(contents);

@@ -31,18 +31,14 @@ abstract sealed class Layout permits CanvasGradebook, MoodleWorksheet, PlainRost
     this.gradeColumn = gradeColumn;
   }
 
-  /** Recognizes a sheet. The ID columns are those with a fitting heading, or the chosen one. */
-  static Layout of(
-      Sheet sheet,
-      List<Integer> idColumns,
-      List<StoredSubmission> submissions,
-      GradebookOptions options) {
+  /** Recognizes a sheet. */
+  static Layout of(Sheet sheet, List<StoredSubmission> submissions, GradebookOptions options) {
     if (CanvasGradebook.recognizes(sheet)) {
-      return new CanvasGradebook(sheet, idColumns, submissions, options);
+      return new CanvasGradebook(sheet, submissions, options);
     }
     return MoodleWorksheet.recognizes(sheet, submissions)
-        ? new MoodleWorksheet(sheet, idColumns, submissions, options)
-        : new PlainRoster(sheet, idColumns, submissions, options);
+        ? new MoodleWorksheet(sheet, submissions, options)
+        : new PlainRoster(sheet, submissions, options);
   }
 
   /** Such as "a Canvas gradebook". */

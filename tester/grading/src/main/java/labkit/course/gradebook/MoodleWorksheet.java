@@ -52,11 +52,7 @@ final class MoodleWorksheet extends Layout {
   private final Optional<Integer> groupColumn;
   private final Map<String, List<Row>> membersByGroup;
 
-  MoodleWorksheet(
-      Sheet sheet,
-      List<Integer> idColumns,
-      List<StoredSubmission> submissions,
-      GradebookOptions options) {
+  MoodleWorksheet(Sheet sheet, List<StoredSubmission> submissions, GradebookOptions options) {
     int identifierColumn = sheet.column("Identifier").orElse(0);
     List<Row> students = sheet.body();
     IdIndex participants =
@@ -66,7 +62,7 @@ final class MoodleWorksheet extends Layout {
         isEnglish ? StudentNames.in(sheet) : new StudentNames(List.of(1), students);
     AuthorIndex authors =
         new AuthorIndex(
-            IdIndex.of(sheet, students, idColumns),
+            IdIndex.of(sheet, students, sheet.idColumns()),
             options.idColumn() == null ? participants : new IdIndex(),
             names,
             submissions);

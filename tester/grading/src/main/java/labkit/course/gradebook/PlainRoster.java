@@ -18,37 +18,31 @@ import org.apache.commons.lang3.Strings;
  */
 final class PlainRoster extends Layout {
 
-  private final List<Integer> idColumns;
   private final IdIndex ids;
 
   /** The columns whose headings say that they hold Canvas's user numbers. */
   private final IdIndex canvasUsers;
 
-  PlainRoster(
-      Sheet sheet,
-      List<Integer> idColumns,
-      List<StoredSubmission> submissions,
-      GradebookOptions options) {
+  PlainRoster(Sheet sheet, List<StoredSubmission> submissions, GradebookOptions options) {
     List<Row> students =
         sheet.body().stream().filter(row -> !RosterColumns.isMaximumRow(sheet, row)).toList();
-    for (int column : idColumns) {
+    for (int column : sheet.idColumns()) {
       IdIndex.unique(sheet, students, row -> row.get(column));
     }
-    IdIndex ids = IdIndex.of(sheet, students, idColumns);
+    IdIndex ids = IdIndex.of(sheet, students, sheet.idColumns());
     StudentNames names = StudentNames.in(sheet);
     AuthorIndex authors = new AuthorIndex(ids, new IdIndex(), names, submissions);
     super(sheet, students, names, authors, RosterColumns.findGradeColumn(sheet, options));
-    this.idColumns = idColumns;
     this.ids = ids;
     canvasUsers =
         IdIndex.of(
             sheet,
             students,
-            idColumns.stream()
+            sheet.idColumns().stream()
                 .filter(column -> Strings.CI.contains(sheet.heading(column), "canvas"))
                 .toList());
     int column = gradeColumn.index();
-    if (idColumns.contains(column) || names.columns().contains(column)) {
+    if (sheet.idColumns().contains(column) || names.columns().contains(column)) {
       throw sheet.error(
           "the column %s identifies students; choose another with --column"
               .formatted(Sheet.quote(sheet.heading(column))));
@@ -57,7 +51,7 @@ final class PlainRoster extends Layout {
 
   @Override
   String description() {
-    return idColumns.stream()
+    return sheet.idColumns().stream()
         .map(sheet::heading)
         .map(Sheet::quote)
         .collect(Collectors.joining(" and ", "a roster with IDs in ", ""));
@@ -65,7 +59,7 @@ final class PlainRoster extends Layout {
 
   @Override
   String id(Row student) {
-    return idColumns.stream()
+    return sheet.idColumns().stream()
         .map(student::get)
         .map(IdIndex::withoutTextMark)
         .filter(id -> !id.isEmpty())
@@ -143,7 +137,7 @@ final class PlainRoster extends Layout {
 
   @Override
   List<Integer> requiredColumns() {
-    List<Integer> columns = new ArrayList<>(idColumns);
+    List<Integer> columns = new ArrayList<>(sheet.idColumns());
     columns.addAll(sheet.columns(IdIndex::isIdHeading));
     columns.addAll(sheet.columns(RosterColumns.END_OF_LINE::equalsIgnoreCase));
     // An LMS's export starts with the names and the username, in the instructor's language.

@@ -42,6 +42,7 @@ final class Sheet {
   private final char delimiter;
   private final List<Row> rows = new ArrayList<>();
   private final Row header;
+  private final List<Integer> idColumns;
 
   /** A row of cells. Two rows with the same cells are not equal. */
   static final class Row {
@@ -90,7 +91,10 @@ final class Sheet {
   /** Reads a file whose header is the first row with a heading for an ID column. */
   Sheet(Path file, Predicate<String> isIdHeading) throws IOException {
     this.file = file;
-    byte[] bytes = readBytes();
+    if (Files.notExists(file)) {
+      throw error("file not found");
+    }
+    byte[] bytes = TextFile.readBytes(file);
     String text =
         TextFile.tryDecode(bytes)
             .orElseThrow(() -> error("the file is not UTF-8 text; save it as \"CSV UTF-8\""));
@@ -103,6 +107,7 @@ final class Sheet {
     delimiter = found.delimiter;
     readRows(text);
     header = rows.get(found.row.number - 1);
+    idColumns = columns(isIdHeading);
     for (Row row : body()) {
       if (row.width() > header.cells.size()) {
         throw error(
@@ -113,13 +118,6 @@ final class Sheet {
   }
 
   // ---- Reading
-
-  private byte[] readBytes() throws IOException {
-    if (Files.notExists(file)) {
-      throw error("file not found");
-    }
-    return TextFile.readBytes(file);
-  }
 
   private static CSVFormat.Builder format(char delimiter) {
     return CSVFormat.RFC4180.builder().setDelimiter(delimiter);
@@ -178,6 +176,11 @@ final class Sheet {
 
   UsageException error(String problem) {
     return new UsageException(file + ": " + problem);
+  }
+
+  /** The columns with a fitting heading, or the one that the instructor has chosen. */
+  List<Integer> idColumns() {
+    return idColumns;
   }
 
   char delimiter() {

@@ -133,7 +133,7 @@ public final class BatchReader {
       uploads = UploadHistory.replace(earlier, batch, current);
       reader = new SubmissionReader(submitter, uploads, packages);
     }
-    new UploadHistory(reader.fates(), uploads).write(file);
+    JsonFile.writeCompact(file, new UploadHistory(reader.fates(), uploads));
     Submission submission = reader.submission();
     reader
         .earlierUploadNote()

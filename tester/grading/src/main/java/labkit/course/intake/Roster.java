@@ -115,11 +115,8 @@ public record Roster(
           StudentsFile.read(folder).students().stream().map(Student::name).findFirst().orElse("");
       // A single word may be "Participant" in a language that we do not know.
       return NameHints.mayBeSameStudent(name, submitter.name().name())
-          || (!name.contains(" ") && holdsFilesOf(folder, submitter));
-    }
-
-    private boolean holdsFilesOf(Path folder, Submitter submitter) throws IOException {
-      return SubmissionReader.read(submitter, labPackages).agreesWith(folder);
+          || (!name.contains(" ")
+              && SubmissionReader.read(submitter, labPackages).agreesWith(folder));
     }
 
     void createRows() {

@@ -30,6 +30,7 @@ import labkit.grader.submissions.Lms;
 import labkit.grader.submissions.SourceOutline;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.io.IOUtils;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -214,15 +215,12 @@ record SubmissionsFolder(
     return entry.isFolder()
         && switch (name) {
           case "src" -> true;
-          case "main" -> read(entry).filter(SubmissionsFolder::holdsMavenSources).isPresent();
+          case "main" ->
+              read(entry).filter(it -> it.sourceRoots().contains("main/java/")).isPresent();
           default ->
               labPackages.contains(name)
                   && read(entry).map(content -> holdsPackage(name, content)).orElse(true);
         };
-  }
-
-  private static boolean holdsMavenSources(SubmissionContent content) {
-    return content.sourceRoots().contains("main/java/");
   }
 
   private static boolean holdsPackage(String name, SubmissionContent content) {
@@ -290,8 +288,6 @@ record SubmissionsFolder(
 
   @Override
   public void close() throws IOException {
-    for (ZipFile zip : zips) {
-      zip.close();
-    }
+    IOUtils.close(zips.toArray(Closeable[]::new));
   }
 }

@@ -105,16 +105,11 @@ public final class ClassReport {
         .orElse(List.of());
   }
 
-  /** Renders the feedback pages that {@link #write} would store. */
-  public static IOFunction<SubmissionResult, String> feedback(ClassResults all, TestList testList)
+  /** Renders the feedback pages that {@link #write} would store, with the selected replays. */
+  public static IOFunction<SubmissionResult, String> feedback(
+      ClassResults all, TestList testList, UnaryOperator<ReplaysFile> selection)
       throws IOException {
-    return feedback(all, testList, new MissingParts(all, testList), UnaryOperator.identity());
-  }
-
-  /** Renders feedback pages that contain no secret seed, even after {@code reveal}. */
-  public static IOFunction<SubmissionResult, String> feedbackWithPublicSeeds(
-      ClassResults all, TestList testList) throws IOException {
-    return feedback(all, testList, new MissingParts(all, testList), ReplaysFile::withoutRevealed);
+    return feedback(all, testList, new MissingParts(all, testList), selection);
   }
 
   private static IOFunction<SubmissionResult, String> feedback(

@@ -222,10 +222,6 @@ public record ClassView(
     return all.results().stream().filter(SubmissionResult::isDecided).toList();
   }
 
-  public String scoreOf(SubmissionResult result) {
-    return FeedbackText.formatScore(result);
-  }
-
   /** What each part is worth, in the order of the table's columns. */
   public Map<String, Double> parts() {
     return all.results().stream()

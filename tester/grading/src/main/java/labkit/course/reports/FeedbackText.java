@@ -38,7 +38,7 @@ final class FeedbackText {
     List<String> lines = new ArrayList<>();
     lines.add(
         switch (result.status()) {
-          case GRADED -> "Graded: " + formatScore(result) + " points";
+          case GRADED -> "Graded: " + result.score() + " points";
           case REFUSED -> "Refused: the submission was not run and earns no points.";
           case NOT_COMPILED -> "The submission does not compile and earns no points.";
           case REVIEW -> "No grade yet: the course staff must review this submission.";
@@ -84,11 +84,6 @@ final class FeedbackText {
         .map(reason -> Strings.CS.removeStart(reason, IntakeFile.COMPILE_ERROR_PREFIX))
         .map(reason -> PlainText.sanitizeLine(reason, maxLength))
         .toList();
-  }
-
-  /** Such as {@code 30.24 of 34}. The submission must have a grade. */
-  static String formatScore(SubmissionResult result) {
-    return PlainText.formatScore(result.points().orElseThrow(), result.maxPoints());
   }
 
   static String formatPoints(double points) {

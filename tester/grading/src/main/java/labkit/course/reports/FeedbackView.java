@@ -45,11 +45,6 @@ public record FeedbackView(
     return FeedbackText.statusReasons(result, MAX_MESSAGE_LENGTH);
   }
 
-  /** Such as {@code 30.24 of 34}; empty if there is no grade yet. */
-  public String score() {
-    return result.points().isPresent() ? FeedbackText.formatScore(result) : "";
-  }
-
   /**
    * The score for one part.
    *

@@ -67,9 +67,7 @@ record JUnitXml(XMLStreamWriter out) {
       }
       out.writeEndElement();
     }
-    out.writeEndElement();
-    out.writeEndElement();
-    out.writeEndDocument();
+    out.writeEndDocument(); // also closes the suite
   }
 
   private void startTestCase(String className, String name) throws XMLStreamException {

@@ -35,14 +35,10 @@ final class PrairieLearnOutput {
     return IntStream.of(FeedbackText.MAX_MESSAGE_LENGTH, 500, 100, 0)
         .mapToObj(
             maxDetailLength -> toJson(result, status, tests(result, replays, maxDetailLength)))
-        .filter(PrairieLearnOutput::fits)
+        .filter(json -> json.getBytes(StandardCharsets.UTF_8).length <= MAX_FILE_BYTES)
         .findFirst()
         .orElseGet(() ->
             toJson(result, PlainText.sanitize(status, MAX_FALLBACK_STATUS_LENGTH), List.of()));
-  }
-
-  private static boolean fits(String text) {
-    return text.getBytes(StandardCharsets.UTF_8).length <= MAX_FILE_BYTES;
   }
 
   private static List<Test> tests(

@@ -41,29 +41,24 @@ public record PrairieLearnQuestion(Path folder) {
     if (Files.notExists(infoFile())) {
       return Optional.empty();
     }
-    return gradingOptions(readInfo()).get("timeout") instanceof JsonPrimitive seconds
+    return readGradingOptions().get("timeout") instanceof JsonPrimitive seconds
             && seconds.isNumber()
         ? Optional.of(seconds.getAsInt())
         : Optional.empty();
   }
 
-  private JsonObject readInfo() {
+  private JsonObject readGradingOptions() {
     String text = Failable.get(() -> TextFile.read(infoFile()));
     DuplicateKey.find(text)
         .ifPresent(key -> {
           throw new UsageException(key.describe(infoFile()));
         });
     try {
-      return JsonParser.parseString(text).getAsJsonObject();
+      JsonObject info = JsonParser.parseString(text).getAsJsonObject();
+      return info.get("externalGradingOptions") instanceof JsonObject it ? it : new JsonObject();
     } catch (JsonParseException | IllegalStateException _) {
       throw new UsageException(infoFile() + " is not a valid JSON object");
     }
-  }
-
-  private static JsonObject gradingOptions(JsonObject info) {
-    return info.get("externalGradingOptions") instanceof JsonObject options
-        ? options
-        : new JsonObject();
   }
 
   /**
@@ -95,7 +90,7 @@ public record PrairieLearnQuestion(Path folder) {
 
   /** Warns of any setting in an existing question that keeps it from grading. */
   void check(Assignment assignment) {
-    JsonObject options = gradingOptions(readInfo());
+    JsonObject options = readGradingOptions();
     String entryPoint = String.valueOf(options.get("entrypoint")); // a string or an array
     if (!entryPoint.contains(ENTRY_POINT)) {
       System.err.printf(

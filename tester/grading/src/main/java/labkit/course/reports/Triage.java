@@ -88,7 +88,7 @@ public record Triage(ClassResults all, MissingParts missingParts) {
     return select(result -> result.status() == Status.GRADED && !result.isDecided())
         .filter(result -> 2 * result.points().orElseThrow() < result.maxPoints())
         .sorted(Comparator.comparingDouble(result -> result.points().orElseThrow()))
-        .map(result -> entry(result, FeedbackText.formatScore(result), lowScoreReasons(result)))
+        .map(result -> entry(result, result.score(), lowScoreReasons(result)))
         .toList();
   }
 

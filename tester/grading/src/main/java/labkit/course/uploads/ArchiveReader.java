@@ -18,6 +18,7 @@ import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.FileNames;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
@@ -44,11 +45,6 @@ public final class ArchiveReader {
 
   /** The encoding of file names in zips that do not declare one. */
   private static final Charset LEGACY_CHARSET = Charset.forName("IBM437");
-
-  // Bits of a Unix file mode.
-  private static final int FILE_TYPE_MASK = 0170000;
-  private static final int REGULAR_FILE = 0100000;
-  private static final int FOLDER = 0040000;
 
   private ArchiveReader() {}
 
@@ -153,14 +149,14 @@ public final class ArchiveReader {
   }
 
   private static Kind kind(ZipArchiveEntry entry) {
-    int type = entry.getUnixMode() & FILE_TYPE_MASK;
+    int type = entry.getUnixMode() & UnixStat.FILE_TYPE_FLAG;
     if (entry.isUnixSymlink()) {
       return Kind.LINK;
     }
-    if (entry.isDirectory() || type == FOLDER) {
+    if (entry.isDirectory() || type == UnixStat.DIR_FLAG) {
       return Kind.FOLDER;
     }
-    return type == 0 || type == REGULAR_FILE ? Kind.FILE : Kind.OTHER;
+    return type == 0 || type == UnixStat.FILE_FLAG ? Kind.FILE : Kind.OTHER;
   }
 
   private static InputStream open(ZipFile zip, ZipArchiveEntry entry) throws IOException {

@@ -68,11 +68,6 @@ public record LmsFileName(
     return new LmsFileName(lms, studentKey, name, number, attempt, 0, "", false, false);
   }
 
-  /** A name that follows no LMS's pattern, without an archive's extension. */
-  public static LmsFileName plain(String name) {
-    return of(Lms.NONE, name, name, "", "");
-  }
-
   LmsFileName withName(String newName) {
     return new LmsFileName(
         lms, studentKey, newName, number, attempt, attachment, file, isReceipt, isLate);

@@ -126,7 +126,8 @@ public final class SubmissionContent implements Closeable {
     if (kind == Kind.FILE && isMisnamedSource(path) && !format.isSupported()) {
       misnamedSources.add(path);
     }
-    boolean replacesPackage = kind != Kind.FILE && isLabPackage(path);
+    // A link in the place of a lab package must be rejected.
+    boolean replacesPackage = kind != Kind.FILE && labPackages.contains(FileNames.lastPart(path));
     if (kind == Kind.FOLDER || !(isSource || format.isSupported() || replacesPackage)) {
       return;
     }
@@ -196,11 +197,6 @@ public final class SubmissionContent implements Closeable {
     return !path.endsWith(".java")
         && !ArchiveFormat.ofName(path).isSupported()
         && MISNAMED_SOURCE.matcher(FileNames.lastPart(path)).matches();
-  }
-
-  /** Whether the entry is named like a lab package, so that a link in its place is rejected. */
-  private boolean isLabPackage(String path) {
-    return labPackages.contains(path.substring(path.lastIndexOf('/') + 1));
   }
 
   private void addSource(String path, long modifiedMillis, IOSupplier<InputStream> opener)

@@ -12,6 +12,7 @@ import java.util.List;
 import labkit.grader.submissions.Spool;
 import labkit.grader.submissions.UploadContents;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.apache.commons.io.IOUtils;
 
 /**
  * Bounds the time, memory and disk space that reading one upload takes, including its nested
@@ -96,8 +97,6 @@ final class UnpackingBudget implements Closeable {
 
   @Override
   public void close() throws IOException {
-    for (RandomAccessFile file : temporaryFiles) {
-      file.close();
-    }
+    IOUtils.close(temporaryFiles.toArray(Closeable[]::new));
   }
 }

@@ -55,8 +55,8 @@ public record Upload(SubmissionEntry entry, LmsFileName rawName, List<Student> l
 
   /** Takes the entry's whole name for the student's. */
   public static Upload plain(SubmissionEntry entry) {
-    LmsFileName name = LmsFileName.plain(entry.nameWithoutArchiveExtension());
-    return new Upload(entry, name, List.of());
+    String name = entry.nameWithoutArchiveExtension();
+    return new Upload(entry, LmsFileName.of(Lms.NONE, name, name, "", ""), List.of());
   }
 
   public LmsFileName name() {

@@ -132,9 +132,7 @@ public record KitClasses(
 
   /** The starter code, as a submission. */
   public Submission skeleton() throws IOException {
-    Submission submission = readKitSources(project, project.skeletons());
-    return new Submission(
-        "skeleton", "skeleton", submission.origin(), submission.files(), List.of(), List.of());
+    return readKitSources(project, project.skeletons());
   }
 
   private void compileInto(Path newFolder) throws IOException {

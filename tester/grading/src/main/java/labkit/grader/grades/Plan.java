@@ -323,27 +323,23 @@ public record Plan(
     List<String> givenPackages = Plan.this.givenPackages;
     @Nullable String testsVersion = Plan.this.testsVersion;
     @Nullable Adaptations changes = Plan.this.changes;
-
-    Plan toPlan() {
-      return new Plan(
-          name,
-          raftSetting,
-          isolation,
-          audit,
-          limits,
-          stops,
-          parts,
-          allowed,
-          givenPackages,
-          testsVersion,
-          changes);
-    }
   }
 
   private Plan with(Consumer<Copy> change) {
     Copy copy = new Copy();
     change.accept(copy);
-    return copy.toPlan();
+    return new Plan(
+        copy.name,
+        copy.raftSetting,
+        copy.isolation,
+        audit,
+        limits,
+        stops,
+        copy.parts,
+        copy.allowed,
+        copy.givenPackages,
+        copy.testsVersion,
+        copy.changes);
   }
 
   Plan mapTests(UnaryOperator<PlannedTest> change) {

@@ -56,17 +56,15 @@ public final class PlanFile {
     return PlanFormatter.format(FileFormat.withFormatNumber(plan.toJson())) + "\n";
   }
 
-  /** Changes an instructor's plan file if necessary, and keeps its previous text beside it. */
-  public static void update(Path file, Plan before, Plan after) throws IOException {
-    if (!after.equals(before)) {
-      Path backup = file.resolveSibling(file.getFileName() + ".bak");
-      for (int number = 2; Files.exists(backup, LinkOption.NOFOLLOW_LINKS); number++) {
-        backup = file.resolveSibling(file.getFileName() + "." + number + ".bak");
-      }
-      Files.copy(file, backup);
-      write(file.toRealPath(), after);
-      System.err.println("saved the previous plan as " + backup);
+  /** Changes an instructor's plan file, and keeps its previous text beside it. */
+  public static void update(Path file, Plan plan) throws IOException {
+    Path backup = file.resolveSibling(file.getFileName() + ".bak");
+    for (int number = 2; Files.exists(backup, LinkOption.NOFOLLOW_LINKS); number++) {
+      backup = file.resolveSibling(file.getFileName() + "." + number + ".bak");
     }
+    Files.copy(file, backup);
+    write(file.toRealPath(), plan);
+    System.err.println("saved the previous plan as " + backup);
   }
 
   // ---- Reading

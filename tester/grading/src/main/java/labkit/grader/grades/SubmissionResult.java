@@ -204,6 +204,11 @@ public record SubmissionResult(
     return isOutdated() ? restored.asOutdated() : restored;
   }
 
+  /** Such as {@code 30.24 of 34}; empty if there is no grade. */
+  public String score() {
+    return points.isPresent() ? PlainText.formatScore(points.getAsDouble(), maxPoints) : "";
+  }
+
   public TestVersion testVersion() {
     return new TestVersion(kitVersion);
   }

@@ -90,13 +90,17 @@ final class CompiledSolution implements RunCache.Code {
     return KitClasses.isCompiled(folder, run.key().raft(), settings.lab(run.key().test()));
   }
 
-  /** The same for any of the Rafts that the test may run on. */
-  boolean isCompiled(String test) {
+  /** The same for any of the Rafts that the lab may run on. */
+  boolean isCompiled(Lab lab) {
     return compiledLabs.computeIfAbsent(
-        settings.lab(test),
-        lab ->
+        lab,
+        _ ->
             settings.plan().rafts(lab).stream()
                 .anyMatch(raft -> KitClasses.isCompiled(folder, raft, lab)));
+  }
+
+  boolean hasOwnRaft() {
+    return new StoredCode(folder).hasOwnRaft();
   }
 
   @Override

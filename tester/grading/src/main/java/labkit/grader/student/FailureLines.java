@@ -112,11 +112,6 @@ record FailureLines(
     return Screen.wrap(text, 0, columns());
   }
 
-  /** Indents all rows but the first. */
-  static List<String> wrapHanging(String text) {
-    return Screen.wrap(text, INDENT.length(), columns());
-  }
-
   static int columns() {
     return Screen.terminalColumns().orElse(Screen.COLUMNS);
   }

@@ -158,7 +158,9 @@ final class SelfGrading {
         !request.isWatching()
             && history.failuresIn(parts).stream().anyMatch(it -> it.version().equals(version));
     code = new CompiledSolution(settings, submission, request);
-    order = new LikeliestFirst(parts, selection, history, !isRepeated, code::isCompiled);
+    order =
+        new LikeliestFirst(
+            parts, selection, history, !isRepeated, test -> code.isCompiled(settings.lab(test)));
     memory = settings.rules().memory();
     threads =
         Math.min(request.jobs(), Math.min(machine.limits().maxParallelRuns(), memory.maxThreads()));
@@ -253,7 +255,7 @@ final class SelfGrading {
       whyNotAudited.ifPresent(why -> System.out.println("note: " + why));
       Standing standing = standing();
       System.out.print(
-          new StandingReport(standing, course, request, live, races, folder.notes())
+          new StandingReport(standing, code, course, request, live, races, folder.notes())
               .format(gradedInputs, inputs.fingerprint()));
       if (request.tools().isCovered() && hasResults) {
         new CoverageReport(request.project(), "grade")
@@ -364,7 +366,9 @@ final class SelfGrading {
   }
 
   private void remark(String line) {
-    status.print(System.err::println, FailureLines.wrapHanging(line));
+    status.print(
+        System.err::println,
+        Screen.wrap(line, FailureLines.INDENT.length(), FailureLines.columns()));
   }
 
   /** Prints whatever has become known, and explains a failure with this thread's worker. */

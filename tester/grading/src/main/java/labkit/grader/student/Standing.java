@@ -1,15 +1,11 @@
 package labkit.grader.student;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import labkit.Lab;
 import labkit.grader.GradingSettings;
 import labkit.grader.SubmissionRuns;
-import labkit.grader.compilation.KitClasses;
-import labkit.grader.compilation.StoredCode;
 import labkit.grader.compilation.SubmissionPreparation.Prepared;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.AuditFile.Finding;
@@ -17,7 +13,6 @@ import labkit.grader.grades.Audits;
 import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.PlannedTest;
-import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Audit;
 import labkit.grader.grades.SubmissionResult.PartResult;
@@ -76,23 +71,6 @@ record Standing(
   /** Whether the code compiles and follows the submission policy. */
   boolean isRunnable() {
     return result.status() == Status.GRADED;
-  }
-
-  /** False if a compile error or a missing package keeps only some of the labs from running. */
-  boolean isCompiled(Lab lab, RaftImplementation raft) {
-    return KitClasses.isCompiled(folder(), raft, lab);
-  }
-
-  boolean isCompiled(Lab lab) {
-    return settings.plan().rafts(lab).stream().anyMatch(raft -> isCompiled(lab, raft));
-  }
-
-  boolean usesOwnRaft() {
-    return new StoredCode(folder()).hasOwnRaft();
-  }
-
-  private Path folder() {
-    return settings.resultsFolder().submissionFolder(result.id());
   }
 
   /**

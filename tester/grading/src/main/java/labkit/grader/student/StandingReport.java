@@ -41,6 +41,7 @@ final class StandingReport {
   private static final int MAX_ROWS = Screen.ROWS - 3;
 
   private final Standing standing;
+  private final CompiledSolution code;
   private final HandoutCourse course;
   private final Request request;
   private final LiveReport live;
@@ -49,12 +50,14 @@ final class StandingReport {
 
   StandingReport(
       Standing standing,
+      CompiledSolution code,
       HandoutCourse course,
       Request request,
       LiveReport live,
       RaceCheck races,
       Path notesFile) {
     this.standing = standing;
+    this.code = code;
     this.course = course;
     this.request = request;
     this.live = live;
@@ -123,10 +126,7 @@ final class StandingReport {
     if (!part.failures().isEmpty()) {
       return Plurals.of(part.failures().size(), "test fails", "tests fail");
     }
-    String notes = noteLines.summarize(part);
-    return notes.isEmpty() || standing.hasPassed() || !standing.hasPassed(part)
-        ? notes
-        : notes + "; see " + gradeCommand(part.part().name());
+    return noteLines.summarize(part);
   }
 
   private void addCodeRow() {
@@ -196,7 +196,7 @@ final class StandingReport {
               .formatted(Plurals.of(withheld, "test", "tests"));
     }
     Plan used = standing.settings().plan();
-    if (course.plan().raftSetting() != used.raftSetting() && standing.usesOwnRaft()) {
+    if (course.plan().raftSetting() != used.raftSetting() && code.hasOwnRaft()) {
       caveats += " Your course may also run some tests on the kit's Raft instead of yours.";
     }
     if (standing.parts().stream().anyMatch(part -> standing.points(part).isPresent())) {
@@ -267,8 +267,7 @@ final class StandingReport {
 
   private void addFailure(StoredRun run) {
     String test = run.key().test();
-    Lab lab = course.testList().lab(test);
-    if (!standing.isCompiled(lab, run.key().raft())) {
+    if (!code.isCompiled(run)) {
       addWrapped(
           "Next: %s cannot run, because code that it needs is missing or does not compile."
               .formatted(test));
@@ -299,7 +298,7 @@ final class StandingReport {
         standing.parts().stream().filter(standing::hasPassed).map(PartProgress::part).toList();
     boolean isEverything = passed.size() == standing.parts().size();
     Predicate<String> compiles =
-        labOrPart -> course.neededLabs(labOrPart).stream().allMatch(standing::isCompiled);
+        labOrPart -> course.neededLabs(labOrPart).stream().allMatch(code::isCompiled);
     String handIn = command(new HandInAdvice(course.testList(), compiles).targetFor(passed));
     String pack =
         "pack %s for upload with"

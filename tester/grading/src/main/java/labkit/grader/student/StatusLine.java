@@ -3,6 +3,9 @@ package labkit.grader.student;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -16,13 +19,15 @@ import org.apache.commons.lang3.StringUtils;
  */
 final class StatusLine implements AutoCloseable {
 
-  private static final Duration INTERVAL = Duration.ofMillis(250);
+  private static final long INTERVAL_MS = 250;
 
   /** A line that wraps cannot be redrawn, and this fits the narrowest common terminal. */
   private static final int MAX_LENGTH = 79;
 
   private final Duration start = AwakeClock.SYSTEM.now();
-  private final Thread ticker = Thread.ofPlatform().daemon().name("status").unstarted(this::tick);
+  private final ScheduledExecutorService ticker =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("status").factory());
 
   // Guarded by this.
   private final ProgressLine line;
@@ -34,19 +39,9 @@ final class StatusLine implements AutoCloseable {
   }
 
   void start() {
-    ticker.start();
-  }
-
-  /** Ends when interrupted. */
-  private void tick() {
-    try {
-      while (true) {
-        Thread.sleep(INTERVAL);
-        redraw();
-      }
-    } catch (InterruptedException _) {
-      // Grading is over.
-    }
+    var _ =
+        ticker.scheduleWithFixedDelay(
+            this::redraw, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
   }
 
   /** Shows the start of a phase at once, even if the output is not a terminal. */
@@ -91,7 +86,7 @@ final class StatusLine implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    ticker.interrupt();
+    ticker.shutdown();
     summary = () -> "";
     line.clear();
   }

@@ -16,17 +16,11 @@ import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.MachineException;
 
 /** The commands that the grader adds to a handout: {@code make grade} and {@code make lab4a}. */
-public final class StudentCommands implements HandoutGrader {
-
-  private final GradingMachine machine;
+public record StudentCommands(GradingMachine machine) implements HandoutGrader {
 
   /** For the {@link java.util.ServiceLoader}. */
   public StudentCommands() {
     this(GradingMachine.LOCAL);
-  }
-
-  public StudentCommands(GradingMachine machine) {
-    this.machine = machine;
   }
 
   @Override

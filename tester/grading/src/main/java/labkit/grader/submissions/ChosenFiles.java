@@ -51,7 +51,7 @@ public final class ChosenFiles {
     SortedMap<String, byte[]> files = new TreeMap<>();
     notes.addAll(ledger.notes(selection.selected(), fates()));
     selection.selected().forEach(it -> files.put(it.path(), toUtf8(it.source(), notes)));
-    if (StarterCode.isUntouched(files)) {
+    if (StarterCode.isUntouched(StarterCode.ROOT, files)) {
       notes.add(Submission.STARTER_CODE_NOTE);
     }
     return files;

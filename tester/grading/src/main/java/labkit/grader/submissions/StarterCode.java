@@ -10,7 +10,7 @@ import labkit.solution.SourceFingerprint;
 /** The skeletons that students start from. Paths are relative to a source root. */
 public final class StarterCode {
 
-  private static final Path ROOT = KitJar.HOME.skeletons();
+  static final Path ROOT = KitJar.HOME.skeletons();
 
   private StarterCode() {}
 
@@ -23,12 +23,7 @@ public final class StarterCode {
     return isUntouched(ROOT, path, text);
   }
 
-  /** Whether there are files, and all of them are unchanged except for comments and formatting. */
-  public static boolean isUntouched(Map<String, byte[]> files) {
-    return isUntouched(ROOT, files);
-  }
-
-  /** The same, for the skeletons below another root. */
+  /** Whether there are files, and all equal their skeletons except for comments and formatting. */
   public static boolean isUntouched(Path root, Map<String, byte[]> files) {
     return !files.isEmpty()
         && files.entrySet().stream()

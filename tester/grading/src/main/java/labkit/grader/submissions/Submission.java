@@ -91,40 +91,25 @@ public record Submission(
   }
 
   public Submission withId(String otherId) {
-    return new Submission(
-        otherId,
-        name,
-        origin,
-        contents,
-        refusals,
-        needsReview,
-        notes,
-        students,
-        uploadHash,
-        supplied);
+    return copyWith(otherId, refusals, needsReview, notes);
   }
 
   public Submission forReview(String why) {
     List<String> reasons = new ArrayList<>(refusals);
     reasons.addFirst(why);
-    return new Submission(
-        id,
-        name,
-        origin,
-        contents,
-        reasons,
-        /* needsReview= */ true,
-        notes,
-        students,
-        uploadHash,
-        supplied);
+    return copyWith(id, reasons, /* review= */ true, notes);
   }
 
   public Submission withNote(String note) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);
+    return copyWith(id, refusals, needsReview, all);
+  }
+
+  private Submission copyWith(
+      String newId, List<String> why, boolean review, List<String> remarks) {
     return new Submission(
-        id, name, origin, contents, refusals, needsReview, all, students, uploadHash, supplied);
+        newId, name, origin, contents, why, review, remarks, students, uploadHash, supplied);
   }
 
   /** A copy in which the reference solution's packages with these names replace the student's. */

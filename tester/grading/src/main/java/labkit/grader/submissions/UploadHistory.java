@@ -1,11 +1,8 @@
 package labkit.grader.submissions;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import labkit.grader.grades.JsonFile;
 import labkit.grader.submissions.UploadContents.Timing;
 import org.jspecify.annotations.Nullable;
 
@@ -104,9 +101,5 @@ public record UploadHistory(
         !old.batch.equals(now.batch) && now.contents.timing().receivedMicros() > receivedMicros;
     return new Arrival(
         now.batch, isFreshCopy ? now.round : old.round, now.contents.receivedAt(receivedMicros));
-  }
-
-  public void write(Path file) throws IOException {
-    JsonFile.writeCompact(file, this);
   }
 }

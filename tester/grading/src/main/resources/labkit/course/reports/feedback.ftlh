@@ -45,7 +45,7 @@
 <@page.frame title="Feedback for ${view.name()}" class="feedback">
 <header>
 <h1>Feedback for <bdi>${view.name()}</bdi></h1>
-<p class="total"><#if view.score()?has_content><b>${view.score()}</b> points<#else><b>No grade yet</b></#if></p>
+<p class="total"><#if result.score()?has_content><b>${result.score()}</b> points<#else><b>No grade yet</b></#if></p>
 </header>
 
 <#switch result.status.name()>

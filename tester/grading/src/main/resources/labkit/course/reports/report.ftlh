@@ -185,7 +185,7 @@
 <h2>Your decisions</h2>
 <div class="card">
 <@firstFew view.decisions() 5 "decision"; slice>
-<#list slice as result><p><@link view.link(result)/> <b>${view.scoreOf(result)}</b>: <bdi>${result.decision}</bdi></p>
+<#list slice as result><p><@link view.link(result)/> <b>${result.score()}</b>: <bdi>${result.decision}</bdi></p>
 </#list>
 </@firstFew>
 </div>
