@@ -57,12 +57,15 @@ public final class IdeFailureListener implements TestExecutionListener {
             result.getThrowable().orElseGet(() -> new AssertionError("failed")), violations);
     FailureArtifacts.serverNotes(evidence).text().forEach(System.out::println);
     String replay = "";
-    if (evidence.recording().orElse(null) instanceof RecordedRun run
-        && identifier.getSource().orElse(null) instanceof MethodSource method
-        && commandsFor(method.getJavaClass()).orElse(null) instanceof SuggestedCommands commands) {
-      replay = commands.replay(run.test(), run.seed());
+    Optional<RecordedRun> run = evidence.recording();
+    Optional<SuggestedCommands> commands =
+        run.isPresent() && identifier.getSource().orElse(null) instanceof MethodSource method
+            ? commandsFor(method.getJavaClass())
+            : Optional.empty();
+    if (run.isPresent() && commands.isPresent()) {
+      replay = commands.get().replay(run.get().test(), run.get().seed());
       Report.replay(Report.INDENT, replay)
-          .plus(commands.huntLine(run.test()))
+          .plus(commands.get().huntLine(run.get().test()))
           .text()
           .forEach(System.out::println);
     }
