@@ -295,18 +295,17 @@ final class PublicSeedSearch {
     }
 
     Duration deadline = settings.machine().now().plus(MAX_TIME_PER_TEST);
-    long leftMs = budget.takeShareMs();
-    // The first run is always allowed, because it reproduces any failure that happens each time.
+    SearchBudget.Share share = budget.takeShare();
     for (int seed = 1;
         seed <= lastSeed
             && !unreproduced.isEmpty()
-            && (seed == 1 || leftMs > 0)
+            && share.allowsAnotherRun()
             && settings.machine().now().compareTo(deadline) < 0;
         seed++) {
       // The run is not stored, so the key's Raft is a placeholder. The class path selects the Raft.
       RunKey key = new RunKey(test.name(), RaftImplementation.OWN, seed);
       StoredRun run = settings.request(classPath, identity, key, seed).runOn(runner);
-      leftMs -= run.cpuMs();
+      share.charge(run.cpuMs());
       progress.countRun();
       for (String seen : groupingKeys(run)) {
         Replay replay = unreproduced.remove(seen);
@@ -318,7 +317,7 @@ final class PublicSeedSearch {
         }
       }
     }
-    budget.returnRemainder(leftMs);
+    share.returnRemainder();
     found.addAll(unreproduced.values());
     return found;
   }

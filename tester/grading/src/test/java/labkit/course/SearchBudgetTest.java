@@ -9,25 +9,35 @@ import org.junit.jupiter.api.Test;
 
 class SearchBudgetTest {
 
+  /** Searches one test, and returns how many runs it was allowed. */
+  private static int search(SearchBudget budget, int runsNeeded, long msPerRun) {
+    SearchBudget.Share share = budget.takeShare();
+    int runs = 0;
+    while (runs < runsNeeded && share.allowsAnotherRun()) {
+      share.charge(msPerRun);
+      runs++;
+    }
+    share.returnRemainder();
+    return runs;
+  }
+
   @Test
   void rareFailuresShareWhatFrequentOnesLeave() {
     SearchBudget budget = new SearchBudget(9_100);
     budget.divideAmong(3);
 
-    budget.returnRemainder(budget.takeShareMs() - 100);
-
-    assertThat(budget.takeShareMs()).isEqualTo(4_500);
-    assertThat(budget.takeShareMs()).isEqualTo(4_500);
+    assertThat(search(budget, 1, 100)).isEqualTo(1);
+    assertThat(search(budget, 200, 100)).isEqualTo(45);
+    assertThat(search(budget, 200, 100)).isEqualTo(45);
   }
 
   @Test
-  void anOverdraftComesOutOfTheLaterShares() {
+  void everyTestGetsOneRunEvenAfterAnOverdraft() {
     SearchBudget budget = new SearchBudget(1_000);
     budget.divideAmong(2);
 
-    budget.returnRemainder(budget.takeShareMs() - 60_000);
-
-    assertThat(budget.takeShareMs()).isZero();
+    assertThat(search(budget, 200, 60_000)).isEqualTo(1);
+    assertThat(search(budget, 200, 100)).isEqualTo(1);
   }
 
   @Test
