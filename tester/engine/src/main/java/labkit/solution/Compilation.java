@@ -105,7 +105,8 @@ public record Compilation(
   /** Decodes the file for javac, which rejects a byte order mark and invalid bytes. */
   private static JavaFileObject source(StandardJavaFileManager manager, Path file) {
     String text = SourceText.of(file).text();
-    return new ForwardingJavaFileObject<>(manager.getJavaFileObjects(file).iterator().next()) {
+    JavaFileObject onDisk = manager.getJavaFileObjects(file).iterator().next();
+    return new ForwardingJavaFileObject<>(onDisk) {
       @Override
       public CharSequence getCharContent(boolean ignoreEncodingErrors) {
         return text;
