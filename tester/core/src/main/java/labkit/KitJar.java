@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import labkit.files.FileTree;
-import org.apache.commons.io.function.Uncheck;
 
 /**
  * Locates kit.jar, which is shipped in a student handout, and built from source in the kit's own
@@ -73,12 +71,17 @@ public final class KitJar {
       return List.of();
     }
     List<Path> kitJars = classPath();
-    return Uncheck.get(() -> FileTree.entries(HOME.lib())).stream()
-        .filter(file -> file.toString().endsWith(".jar"))
-        .filter(file -> !file.getFileName().toString().startsWith("."))
-        .filter(file -> !kitJars.contains(file))
-        .filter(file -> !OTHER_KIT_JARS.contains(file.getFileName().toString()))
-        .filter(file -> !GivenPackages.isGiven(HOME, file)) // a lab that the course precompiled
-        .toList();
+    try (Stream<Path> files = Files.list(IN_HANDOUT.getParent())) {
+      return files
+          .filter(file -> file.toString().endsWith(".jar"))
+          .filter(file -> !file.getFileName().toString().startsWith("."))
+          .filter(file -> !kitJars.contains(file))
+          .filter(file -> !OTHER_KIT_JARS.contains(file.getFileName().toString()))
+          .filter(file -> !GivenPackages.isGiven(HOME, file)) // a lab that the course precompiled
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }
