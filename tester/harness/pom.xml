@@ -4,7 +4,7 @@
   <parent>
     <groupId>raftlab</groupId>
     <artifactId>raft-lab-kit</artifactId>
-    <version>2.0.0</version>
+    <version>2.1.0</version>
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>labkit-harness</artifactId>

@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <kit.version>2.0.0</kit.version>
+    <kit.version>2.1.0</kit.version>
     <!-- Only for real-time tests, in which the harness inspects the servers' threads. -->
     <argLine>--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED
       --add-opens=java.base/java.util.concurrent.locks=ALL-UNNAMED</argLine>

@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <kit.version>2.0.0</kit.version>
+    <kit.version>2.1.0</kit.version>
   </properties>
 
   <dependencies>

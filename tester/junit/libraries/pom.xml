@@ -12,7 +12,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <kit.version>2.0.0</kit.version>
+    <kit.version>2.1.0</kit.version>
     <caffeine>2.3.5</caffeine>
     <disruptor>2.10.1</disruptor>
     <gson>2.10</gson>

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record TestVersion(@Nullable String number) {
 
   /** The commit that best runs each earlier series of tests; CHANGELOG.md lists the same ones. */
-  static final Map<String, String> COMMITS = Map.of("1", "9fb1d86fe");
+  static final Map<String, String> COMMITS = Map.of("1", "9fb1d86fe", "2.0.0", "b0ea7c036");
 
   public static final TestVersion CURRENT = new TestVersion(KitVersion.ofTests());
 
