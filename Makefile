@@ -33,7 +33,8 @@ test: quick-tests
 
 # The students' folder and zip, for the labs in PARTS. What they need from other labs is included compiled, and so is
 # RAFT, if set. PLAN is the assignment or its plan, NAME names the folder and zip, and the file INTRO opens its README.
-# With REPO, the handout is staged in that clone of the students' repository instead.
+# With REPO, the handout is staged in that clone of the students' repository instead, and OVERRIDE names
+# what that update may undo.
 # The shell reads these variables from its environment, so they may contain any character. One that another program
 # has exported does not count.
 if_typed = $(if $(filter command override,$(origin $1)),$2)
@@ -41,7 +42,7 @@ handout: target/kit.jar
 	@sh lab check-targets
 	@sh build/kit tool labkit.handout.HandoutCommand "$(call if_typed,OUT,$$OUT)" "$${PARTS-}" \
 	  "$(call if_typed,PLAN,$$PLAN)" "$(call if_typed,NAME,$$NAME)" "$(call if_typed,INTRO,$$INTRO)" \
-	  "$(call if_typed,REPO,$$REPO)"
+	  "$(call if_typed,REPO,$$REPO)" "$(call if_typed,OVERRIDE,$$OVERRIDE)"
 
 # Grades a class; see docs/instructors/grading.md. The variables reach the grader exactly as they were typed.
 grade: export GRADE_TYPED := $(GRADE_TYPED)

@@ -60,7 +60,35 @@ public record Adaptations(
   }
 
   private static Path handoutPlan() {
-    return KitJar.HOME.buildFile("plan.json");
+    return HandoutPlans.newest(KitJar.HOME);
+  }
+
+  /**
+   * What a JVM that runs these labs' tests must be told, because an earlier plan grades some of
+   * them. A JVM has only one value for each requirement, so if the labs have different plans, it
+   * takes the value from the lab that states the requirement.
+   */
+  public static Optional<Adaptations> ofEarlierPlans(ProjectLayout handout, List<Lab> labs) {
+    List<Path> plans =
+        labs.stream().map(lab -> HandoutPlans.of(handout, lab.part())).distinct().toList();
+    if (plans.equals(List.of(HandoutPlans.newest(handout)))) {
+      return Optional.empty();
+    }
+    if (plans.size() == 1) {
+      return Optional.of(read(plans.getFirst()));
+    }
+    Adaptations newest = read(HandoutPlans.newest(handout));
+    Map<String, String> requirements = new TreeMap<>(newest.changedRequirements());
+    for (Requirement each : Requirement.values()) {
+      String value =
+          read(HandoutPlans.of(handout, String.valueOf(each.lab())))
+              .changedRequirements()
+              .get(each.name());
+      if (value != null) {
+        requirements.put(each.name(), value);
+      }
+    }
+    return Optional.of(new Adaptations(requirements, null, newest.suspectLines));
   }
 
   /** Describes a key that an edit of the handout's plan has repeated. */

@@ -72,6 +72,15 @@ public record Lab(
     return packages;
   }
 
+  /** The {@link #part} of the lab in which students write a package, or else the package's name. */
+  public static String numberOwning(String packageName, Collection<Lab> labs) {
+    return labs.stream()
+        .filter(lab -> lab.testPackage().equals(packageName))
+        .map(Lab::part)
+        .findFirst()
+        .orElse(packageName);
+  }
+
   /** The packages that students write or extend in this lab. */
   public Set<String> studentPackages() {
     return separateSolution().isPresent() ? packages : Set.of(testPackage());

@@ -15,7 +15,7 @@ import java.util.zip.ZipEntry;
 import labkit.Sampled;
 import labkit.files.FileTree;
 import labkit.files.TesterSources;
-import labkit.handout.UnpackedFiles;
+import labkit.handout.leaks.UnpackedFiles;
 import labkit.packaging.Archive;
 import labkit.solution.KitFiles;
 import org.apache.commons.compress.archivers.zip.ZipFile;

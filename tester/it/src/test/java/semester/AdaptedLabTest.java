@@ -14,7 +14,7 @@ import java.util.List;
 import labkit.files.FileTree;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
-import labkit.handout.UnpackedFiles;
+import labkit.handout.leaks.UnpackedFiles;
 import org.junit.jupiter.api.Test;
 
 /** The handout, the class grader and their replays all follow the instructor's changes. */

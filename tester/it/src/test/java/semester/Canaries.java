@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.files.FileTree;
 import labkit.grader.SeedKey;
-import labkit.handout.UnpackedFiles;
-import labkit.handout.UnpackedFiles.Entry;
+import labkit.handout.leaks.UnpackedFiles;
+import labkit.handout.leaks.UnpackedFiles.Entry;
 
 /**
  * Strings that occur only in the course's secrets: the reference's source, the key, the seeds, and

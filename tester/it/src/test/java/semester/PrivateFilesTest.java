@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.handout.UnpackedFiles;
+import labkit.handout.leaks.UnpackedFiles;
 import org.junit.jupiter.api.Test;
 
 /** The instructor's private files stay out of a handout. They all have Secret in their names. */

@@ -1,6 +1,7 @@
 package labkit.solution;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,10 +13,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Resources;
 import labkit.files.SourceText;
 
 /** The files of tests that an instructor keeps out of every handout. */
 public record PrivateTests(ProjectLayout project) {
+
+  private static final Set<Path> BUNDLED =
+      Resources.requiredText("labkit/solution/bundled-tests.txt")
+          .lines()
+          .map(Path::of)
+          .collect(Collectors.toUnmodifiableSet());
 
   /**
    * The tests that an instructor has kept private by leaving them out of {@code build/lab-tests},
@@ -55,16 +63,27 @@ public record PrivateTests(ProjectLayout project) {
         .toList();
   }
 
-  /** A package from which {@code build/lab-tests} lists no test is entirely public. */
+  /**
+   * The tests that {@code build/lab-tests} leaves out, if it exists. It need not list the kit's own
+   * tests for a package from which it lists none.
+   */
   public SortedSet<Path> unlistedTests() {
+    if (Files.notExists(project.buildFile("lab-tests"))) {
+      return new TreeSet<>();
+    }
     Set<String> packagesWithList = packagesWithListedTests();
     return allTests().stream()
-        .filter(file -> packagesWithList.contains(KitFiles.labPackageOf(file)))
+        .filter(file -> packagesWithList.contains(KitFiles.labPackageOf(file)) || !isBundled(file))
         .filter(file -> !KitFiles.isListedTest(file) && !file.endsWith("package-info.java"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  public Set<String> packagesWithListedTests() {
+  /** Whether a file came with the kit, unlike one that an instructor has added. */
+  public static boolean isBundled(Path file) {
+    return BUNDLED.contains(file);
+  }
+
+  private Set<String> packagesWithListedTests() {
     return allTests().stream()
         .filter(KitFiles::isListedTest)
         .map(KitFiles::labPackageOf)

@@ -7,7 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Stack;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import java.util.Set;
 import labkit.UsageException;
 import labkit.grader.Assignments;
@@ -31,7 +36,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  build/grade plan lab4                  # an assignment called lab4, for Lab 4",
       "  build/grade plan lab4 --update         # adopt this kit's tests and default seeds",
-      "  build/grade plan --labs 5 --given      # Lab 5, with earlier labs provided in compiled form",
+      "  build/grade plan --labs 5 --given      # Lab 5, with the labs that you skip in compiled form",
+      "  build/grade plan lab5 --given=2,3      # the same, with exactly these",
       "  build/grade plan 3a.json --labs 3A     # one part of a lab",
       "  build/grade plan --labs backup         # a custom lab"
     },
@@ -71,11 +77,28 @@ final class PlanCommand extends GraderCommand.Subcommand {
 
   @Option(
       names = "--given",
+      paramLabel = "LAB",
+      arity = "0..1",
+      split = ",",
+      preprocessor = OnlyAttachedValue.class,
       description = {
-        "Use this if the handout provided the other labs' packages in compiled form.",
-        "A submission that lacks one of those packages is graded with the kit's version."
+        "Supplies earlier labs in compiled form, as in --given=2,3; without a list, those that",
+        "no other plan grades. A submission that lacks one is graded with the kit's version."
       })
-  private boolean areOtherLabsPrecompiled;
+  private @Nullable List<String> given;
+
+  /** Otherwise {@code plan --given lab4} would take the assignment's name for a lab. */
+  static final class OnlyAttachedValue implements IParameterPreprocessor {
+    @Override
+    @SuppressWarnings("JdkObsolete") // the interface has a Stack
+    public boolean preprocess(
+        Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      if (" ".equals(info.get("separator")) && (rest.isEmpty() || !rest.peek().matches("[\\d,]+"))) {
+        rest.push("");
+      }
+      return false;
+    }
+  }
 
   @Option(
       names = "--mit-only",
@@ -114,8 +137,8 @@ final class PlanCommand extends GraderCommand.Subcommand {
     if (isMitOnly) {
       plan = DefaultPlan.keepingMitTests(plan, testList);
     }
-    if (areOtherLabsPrecompiled) {
-      plan = plan.withGivenPackages(testList.precompiledPackagesFor(plan.labs(testList)));
+    if (given != null) {
+      plan = new GivenLabs(plan, testList, assignments).supply(given);
     }
     plan = Calibration.ofCustomTests(plan, testList, project(), machine());
     assignments.hideFromGit(file);

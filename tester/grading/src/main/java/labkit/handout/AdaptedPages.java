@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,9 +25,10 @@ import org.apache.commons.lang3.StringUtils;
 /**
  * Makes a handout's assignments agree with the course's plan.
  *
+ * @param withheld the test methods that the course withholds
  * @param isPublished whether the students' {@code make grade} has the test with this name
  */
-record AdaptedPages(Plan plan, Predicate<String> isPublished, TestList testList) {
+record AdaptedPages(Plan plan, Set<String> withheld, Predicate<String> isPublished, TestList testList) {
 
   /** Where an assignment shows its points. An instructor's own assignment need not have it. */
   private static final String POINTS = "<!-- points -->";
@@ -35,25 +37,23 @@ record AdaptedPages(Plan plan, Predicate<String> isPublished, TestList testList)
   private static final String CODE = "(?s:```.*?```)|`[^`]*`|\\]\\([^)]*\\)";
   private static final Pattern SENTENCE_START = Pattern.compile("(\\A|[.?!]\\s+|\n\n|\n\\* )\\z");
 
-  /** Adapts the assignments of these labs, each of which is a number or a custom lab's name. */
-  void rewriteIn(Path handout, List<String> labs) throws IOException {
-    for (String lab : labs) {
-      Path file = handout.resolve(LabPages.pageOf(lab));
-      if (Files.exists(file)) {
-        String page = Files.readString(file);
-        String adapted = adapt(lab, page);
-        if (!adapted.equals(page)) {
-          Files.writeString(file, adapted);
-        }
-      }
+  /** Adapts the assignment of a lab, which is a number or a custom lab's name. */
+  void rewriteIn(Path handout, String lab) throws IOException {
+    Path file = handout.resolve(LabPages.pageOf(lab));
+    if (Files.exists(file)) {
+      Files.writeString(file, adapt(lab, Files.readString(file)));
     }
-    for (Path page : HandoutWriter.markdownFilesIn(handout)) {
+  }
+
+  /** Tells the instructor about each page that still names a withheld test. */
+  static void noteMentions(Set<String> withheld, Path handout) throws IOException {
+    for (Path page : SourceFiles.markdownIn(handout)) {
       String text = Files.readString(page);
-      plan.adaptations().withheldTests().stream()
+      withheld.stream()
           .filter(test -> mention(test).matcher(text).find())
           .forEach(test ->
               HandoutWriter.printNote(
-                  "%s mentions %s, which the plan withholds"
+                  "%s mentions %s, which the course withholds"
                       .formatted(handout.relativize(page), test)));
     }
   }
@@ -76,7 +76,7 @@ record AdaptedPages(Plan plan, Predicate<String> isPublished, TestList testList)
     if (!page.contains(POINTS)) {
       return remarks.isEmpty() ? page : withSectionOfChanges(page, remarks);
     }
-    for (String test : plan.adaptations().withheldTests()) {
+    for (String test : withheld) {
       page = withoutName(test, page);
     }
     String points = pointsTable(partsOf(lab));
@@ -165,11 +165,11 @@ record AdaptedPages(Plan plan, Predicate<String> isPublished, TestList testList)
             .anyMatch(it -> TestList.isScenario(it.name()))) {
       remarks.add("The kit's extra tests are not graded. They can still help you find bugs.");
     }
-    int withheld = (int) tests.stream().filter(isPublished.negate()).count();
-    if (withheld > 0) {
+    int lacking = (int) tests.stream().filter(isPublished.negate()).count();
+    if (lacking > 0) {
       remarks.add(
           "The course also grades %s that this handout does not include."
-              .formatted(Plurals.of(withheld, "test", "tests")));
+              .formatted(Plurals.of(lacking, "test", "tests")));
     }
     if (!plan.adaptations().showsSuspectLines()) {
       remarks.add("Failure reports do not list suspect lines in your code.");

@@ -1,9 +1,11 @@
 package labkit.handout;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,88 +19,95 @@ import labkit.grader.Assignments;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.TestList;
-import org.apache.commons.lang3.StringUtils;
+import labkit.packaging.Archive;
 
-/**
- * What the course's plans say about a handout.
- *
- * @param chosen the plan that it follows; empty if the course has none for these labs
- * @param parts the labs to include, such as 3 and 4
- * @param withheld each test that any plan withholds, and that plan, since a handout also has the
- *     tests of the labs that it builds on
- */
-record CoursePlans(Optional<Path> chosen, List<String> parts, Map<String, Path> withheld) {
-  private static final List<String> DEFAULT_PARTS = List.of("3", "4");
+/** The plans that a checkout has, and what they say about the course. */
+final class CoursePlans {
 
-  /** Either of the plan and the labs determines the other, unless the user has typed both. */
-  static CoursePlans find(
-      ProjectLayout project,
-      Assignments assignments,
-      Optional<String> typedPlan,
-      Optional<String> typedParts)
-      throws IOException {
-    Optional<List<String>> parts = typedParts.map(it -> List.of(StringUtils.split(it)));
-    Optional<Path> chosen = typedPlan.map(assignments::planNamed);
-    chosen.ifPresent(assignments::requireKnown);
+  private final ProjectLayout project;
+  private final Assignments assignments;
+  private final Map<Path, Plan> known = new LinkedHashMap<>();
 
-    List<Path> known = assignments.knownPlans();
-    List<Path> secretive = assignments.plansWithSecrets();
-    if (chosen.isEmpty() && known.isEmpty() && secretive.isEmpty()) {
-      return new CoursePlans(chosen, parts.orElse(DEFAULT_PARTS), Map.of());
+  /** Reading the labs' tests takes a compiler, so nothing here does that unless there is a plan. */
+  CoursePlans(ProjectLayout project, Assignments assignments) throws IOException {
+    this.project = project;
+    this.assignments = assignments;
+    for (Path file : assignments.knownPlans()) {
+      known.put(file, PlanFile.readUnchecked(file));
     }
+  }
 
+  Assignments assignments() {
+    return assignments;
+  }
+
+  /** The numbers of the labs that a plan grades. It may have been written for another version. */
+  List<String> labsOf(Plan plan) throws IOException {
     TestList tests = TestList.read(project);
-    if (chosen.isEmpty()) {
-      List<Path> matching = new ArrayList<>();
-      for (Path file : known) {
-        if (parts.isEmpty() || !Collections.disjoint(parts.get(), gradedLabs(file, tests))) {
-          matching.add(file);
-        }
-      }
-      chosen = matching.isEmpty() ? chosen : Optional.of(assignments.onlyPlan(matching));
+    return plan.keepingTests(tests::has).labs(tests).stream().map(Lab::part).distinct().toList();
+  }
+
+  /** The labs that any of the plans grades. */
+  Set<String> gradedLabs() throws IOException {
+    Set<String> labs = new TreeSet<>();
+    for (Plan plan : known.values()) {
+      labs.addAll(labsOf(plan));
     }
+    return labs;
+  }
+
+  /** The only plan for any of these labs, or the only one at all. Throws if there are several. */
+  Optional<Path> onlyPlanFor(Optional<List<String>> labs) throws IOException {
+    List<Path> matching = new ArrayList<>();
+    for (Map.Entry<Path, Plan> plan : known.entrySet()) {
+      if (labs.isEmpty() || !Collections.disjoint(labs.get(), labsOf(plan.getValue()))) {
+        matching.add(plan.getKey());
+      }
+    }
+    return matching.isEmpty() ? Optional.empty() : Optional.of(assignments.onlyPlan(matching));
+  }
+
+  /**
+   * Each test method that any plan withholds, and that plan. They all count, since a handout also
+   * has the tests of the labs that it builds on.
+   */
+  Map<String, Path> withheld(Optional<Path> chosen) throws IOException {
     Map<String, Path> withheld = new TreeMap<>();
-    for (Path file : Stream.concat(chosen.stream(), secretive.stream()).toList()) {
+    for (Path file :
+        Stream.concat(chosen.stream(), assignments.plansWithSecrets().stream()).toList()) {
       PlanFile.requireUniqueKeys(file); // or a second "changes" could hide the first
       PlanFile.readUnchecked(file).adaptations().withheldTests().stream()
-          .filter(tests::has)
-          .forEach(test -> withheld.putIfAbsent(test, file));
+          .filter(TestList.read(project)::has)
+          .forEach(test -> withheld.putIfAbsent(TestList.methodName(test), file));
     }
-    if (parts.isEmpty() && chosen.isPresent()) {
-      parts = Optional.of(labsToWrite(chosen.get(), project, tests));
-    }
-    return new CoursePlans(chosen, parts.orElse(DEFAULT_PARTS), withheld);
+    return withheld;
   }
 
-  private static Plan read(Path file, TestList tests) throws IOException {
-    return PlanFile.readUnchecked(file).keepingTests(tests::has);
+  /** Whether the checkout has a plan that is this published one, under any name. */
+  boolean has(Revision revision) {
+    return known.values().stream().anyMatch(plan -> plan.hash().equals(revision.hash()));
   }
 
-  private static List<String> gradedLabs(Path file, TestList tests) throws IOException {
-    return read(file, tests).labs(tests).stream().map(Lab::part).toList();
-  }
-
-  /** The graded labs, and those whose code the plan expects students to submit with them. */
-  private static List<String> labsToWrite(Path file, ProjectLayout project, TestList tests)
-      throws IOException {
-    Plan plan = read(file, tests);
-    Set<String> parts = new TreeSet<>(gradedLabs(file, tests));
-    Set<String> missing = Lab.precompiledPackages(plan.labs(tests));
-    missing.retainAll(plan.submittedPackages(tests));
-    for (Lab lab : Lab.all(project)) {
-      if (missing.remove(lab.testPackage())) {
-        parts.add(lab.part());
-      }
-    }
-    return List.copyOf(parts);
-  }
-
-  /** A note for each test that is left out although the chosen plan does not withhold it. */
-  List<String> notes() {
-    return withheld.entrySet().stream()
-        .filter(test -> !chosen.equals(Optional.of(test.getValue())))
-        .map(test ->
-            "%s is left out, because %s withholds it".formatted(test.getKey(), test.getValue()))
+  /** The plans' files, and the path of every other plan that has been published. */
+  List<Path> files(Course course) {
+    return Stream.concat(
+            known.keySet().stream(),
+            course.assignments().stream()
+                .flatMap(it -> Stream.ofNullable(it.plan()))
+                .map(plan -> locate(plan.file())))
+        .filter(Files::isRegularFile)
+        .distinct()
         .toList();
+  }
+
+  /** The form in which a {@link Course} has a plan's path. */
+  String portableName(Path file) {
+    return Archive.entryName(
+        assignments.workingFolder().toAbsolutePath().normalize(),
+        file.toAbsolutePath().normalize());
+  }
+
+  Path locate(String portableName) {
+    return assignments.workingFolder().resolve(portableName);
   }
 }

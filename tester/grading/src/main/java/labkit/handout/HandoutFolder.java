@@ -44,6 +44,24 @@ record HandoutFolder(Path out, String name) {
     return out.resolve(name + ".zip");
   }
 
+  /** Throws unless a new handout can replace whatever is here. */
+  void requireNoWork() throws IOException {
+    for (Path folder : List.of(out, folder())) {
+      if (Files.exists(folder.resolve(CourseRecord.PATH))) {
+        throw new UsageException(
+            "%s is a clone of the students' repository; update it with REPO instead of OUT"
+                .formatted(folder));
+      }
+    }
+    Optional<Path> work = findWork();
+    if (work.isPresent()) {
+      Path replaced = work.filter(zip()::equals).orElse(folder());
+      throw new UsageException(
+          "A new handout would delete %s, which may be your work; choose another OUT, or move %s away"
+              .formatted(work.get(), work.get().equals(replaced) ? "it" : replaced));
+    }
+  }
+
   /** A file that someone has made or edited, and that a new handout would destroy. */
   Optional<Path> findWork() throws IOException {
     boolean hasOriginalZip = Archive.isOriginal(zip());
@@ -81,10 +99,25 @@ record HandoutFolder(Path out, String name) {
     generated.record(zip());
   }
 
-  /** Replaces whatever is here with a sealed handout. Call {@link #findWork} first. */
+  /**
+   * Replaces whatever is here with a sealed handout. Call {@link #requireNoWork} first. The folders
+   * change places by renaming, because half of one would look like someone's work.
+   */
   void replaceWith(HandoutFolder sealed) throws IOException {
-    FileTree.delete(folder());
-    FileTree.copy(sealed.folder(), folder());
+    Path incoming = out.resolve("." + name + ".incoming");
+    Path outgoing = out.resolve("." + name + ".outgoing");
+    FileTree.delete(incoming);
+    FileTree.delete(outgoing);
+    try {
+      FileTree.copy(sealed.folder(), incoming);
+      if (Files.exists(folder(), NOFOLLOW_LINKS)) {
+        Files.move(folder(), outgoing);
+      }
+      Files.move(incoming, folder());
+    } finally {
+      FileTree.delete(incoming);
+      FileTree.delete(outgoing);
+    }
     AtomicFile.write(zip(), bytes -> Files.copy(sealed.zip(), bytes));
   }
 }

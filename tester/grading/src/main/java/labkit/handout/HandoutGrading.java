@@ -7,7 +7,15 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
+import labkit.HandoutPlans;
+import labkit.handout.Course.Assignment;
+import labkit.handout.Course.PublishedPlan;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,132 +45,64 @@ import labkit.workers.Jvm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds what {@code make grade} needs to a handout: the grader's own compiled tests and the course's
- * plan, both limited to the tests whose sources students get.
+ * Adds what {@code make grade} needs to a handout: the grader's own compiled tests and the plan of
+ * every assignment, both limited to the tests whose sources students get.
  */
 final class HandoutGrading {
 
   private final ProjectLayout project;
-  private final List<Lab> labs;
+  private final Course course;
   private final TestList testList;
-  private final Plan coursePlan;
   private final KitClasses kit;
-  private final Set<String> withheldMethods = new TreeSet<>();
-  private final Map<Path, RedactedTest> redacted = new TreeMap<>();
 
-  /** Without a plan file, the course's plan is the default one for these labs. */
-  HandoutGrading(
-      ProjectLayout project, List<Lab> labs, Optional<Path> planFile, Set<String> withheld)
-      throws IOException {
+  /** The whole plan of each assignment, oldest first. */
+  private final SequencedMap<Assignment, Plan> coursePlans = new LinkedHashMap<>();
+
+  /** Throws if the labs cannot be graded. */
+  HandoutGrading(ProjectLayout project, Course course) throws IOException {
     this.project = project;
-    this.labs = labs;
+    this.course = course;
     testList = TestList.read(project);
-    if (planFile.isPresent()) {
-      coursePlan = PlanReview.read(planFile.get(), testList, System.err::println);
-      testList.requireRunnable(coursePlan);
-      requireGivenPackages(planFile.get());
-    } else {
-      coursePlan = DefaultPlan.of(testList, labNumbers()).keepingTests(testList::isRunnable);
-      if (coursePlan.parts().isEmpty()) {
-        throw new UsageException("its labs have no test that the grader can simulate");
-      }
+    for (Assignment assignment : course.assignments()) {
+      PublishedPlan plan = assignment.plan();
+      Plan whole = plan == null ? DefaultPlan.of(testList, assignment.graded()) : plan.contents();
+      coursePlans.put(assignment, whole.keepingTests(testList::isRunnable));
+    }
+    if (coursePlans.lastEntry().getValue().parts().isEmpty()) {
+      throw new UsageException("its labs have no test that the grader can simulate");
     }
     kit = KitClasses.open(project);
-    Map<Path, Set<String>> methodsByFile =
-        withheld.stream()
-            .collect(
-                Collectors.groupingBy(
-                    testList::sourceOf,
-                    Collectors.mapping(TestList::methodName, Collectors.toSet())));
-    for (Map.Entry<Path, Set<String>> each : methodsByFile.entrySet()) {
-      String source = SourceText.of(project.testSources().resolve(each.getKey())).text();
-      redacted.put(each.getKey(), RedactedTest.of(source, each.getValue()));
-      withheldMethods.addAll(each.getValue());
-    }
   }
 
-  Plan coursePlan() {
-    return coursePlan;
-  }
-
-  /** Removes the tests that the plan withholds from the handout's sources. */
-  void redactSources(ProjectLayout handout) throws IOException {
-    for (Map.Entry<Path, RedactedTest> each : redacted.entrySet()) {
-      Path file = handout.testSources().resolve(each.getKey());
-      if (Files.exists(file)) {
-        Files.writeString(file, each.getValue().source());
-      }
-    }
-  }
-
-  List<String> labNumbers() {
-    return labs.stream().map(Lab::part).distinct().toList();
-  }
-
-  /** Otherwise students would see points for work that the grader cannot even compile. */
-  private void requireGivenPackages(Path planFile) {
-    Set<String> missing = Lab.precompiledPackages(labs);
-    missing.retainAll(Lab.packagesOf(coursePlan.labs(testList)));
-    missing.removeIf(this::isGiven);
-    if (!missing.isEmpty()) {
-      throw new UsageException(
-          "%s expects students to submit %s, which this handout provides compiled; add \"given\": [\"%s\"] to the plan"
-              .formatted(planFile, String.join(", ", missing), String.join("\", \"", missing)));
-    }
-  }
-
-  /** The handout's labs for which the plan has no tests. */
-  List<String> ungradedLabNumbers() {
-    List<String> graded = coursePlan.labs(testList).stream().map(Lab::part).toList();
-    return labNumbers().stream().filter(lab -> !graded.contains(lab)).toList();
-  }
-
-  /** Whether the grader runs some tests on the course's version of a package. */
-  boolean isGiven(String packageName) {
-    return coursePlan.givenPackages().contains(packageName)
-        || (packageName.equals("raft") && coursePlan.raftSetting() != RaftSetting.OWN);
-  }
-
-  /** The command that writes the plan that this handout has by default. */
-  String planCommand() {
-    return "build/grade plan --labs "
-        + String.join(",", labNumbers())
-        + (Lab.precompiledPackages(labs).isEmpty() ? "" : " --given");
-  }
-
-  /**
-   * Call this once the handout has its tests' sources and its list of labs.
-   *
-   * @return the plan of the students' {@code make grade}
-   */
-  Plan write(ProjectLayout handout, Set<String> studentPackages) throws IOException {
+  /** Call this once the handout has its tests' sources, its pages and its list of labs. */
+  void write(ProjectLayout handout, Set<String> studentPackages, Map<Path, RedactedTest> redacted)
+      throws IOException {
+    Set<String> withheld = course.withheldTests();
     Map<String, List<Found>> tests = new TreeMap<>();
     for (Lab lab : Lab.all(handout)) {
       tests.put(
           lab.name(),
           testList.found(lab.name()).stream()
-              .filter(it -> !withheldMethods.contains(it.method().name()))
+              .filter(it -> !withheld.contains(it.method().name()))
               .toList());
     }
-    Plan plan =
-        coursePlan
-            .keepingTests(test ->
-                tests.containsKey(testList.lab(test).name())
-                    && !withheldMethods.contains(TestList.methodName(test))
-                    && studentPackages.contains(testList.lab(test).testPackage()))
-            .forStudents();
-    int withheld = (int) (coursePlan.tests().count() - plan.tests().count());
-    if (plan.parts().isEmpty()) {
-      throw new UsageException("PLAN grades none of the tests in this handout; check PARTS");
+    Predicate<String> isPublished =
+        test ->
+            tests.containsKey(testList.lab(test).name())
+                && !withheld.contains(TestList.methodName(test))
+                && studentPackages.contains(testList.lab(test).testPackage());
+    Map<String, Integer> lacking = writePlans(handout, isPublished);
+    List<String> labs = course.labs(project).stream().map(Lab::part).distinct().toList();
+    for (String lab : labs) {
+      Plan plan = planOf(course.assignmentFor(lab).orElse(course.newest()));
+      new AdaptedPages(plan, withheld, isPublished, testList).rewriteIn(handout.root(), lab);
     }
-    new UnreachablePoints(plan, testList).warnings().forEach(System.err::println);
-    PlanFile.write(PublishedTests.planFile(handout), plan);
-    WithheldTests.record(handout, withheld);
-    Map<String, byte[]> entries = compiledTests(handout);
+    AdaptedPages.noteMentions(withheld, handout.root());
+    WithheldTests.record(
+        handout, lacking.getOrDefault(nameOf(HandoutPlans.newest(handout), handout), 0));
+    Map<String, byte[]> entries = compiledTests(handout, redacted);
     for (String name : studentPackages) {
-      Path skeletons = project.skeletons().resolve(name);
-      for (Path file :
-          Files.exists(skeletons) ? HandoutWriter.filesIn(skeletons) : List.<Path>of()) {
+      for (Path file : SourceFiles.in(project.skeletons().resolve(name))) {
         String path = Archive.entryName(project.skeletons(), file);
         entries.put(KitClasses.STARTER_CODE + "/" + path, Files.readAllBytes(file));
       }
@@ -170,12 +110,58 @@ final class HandoutGrading {
     entries.put(
         UsedSignatures.FILE,
         String.join("\n", kit.usedSignatures()).getBytes(StandardCharsets.UTF_8));
-    entries.put(PublishedTests.ENTRY, new PublishedTests(labNumbers(), tests, withheld).toBytes());
+    entries.put(PublishedTests.ENTRY, new PublishedTests(labs, tests, lacking).toBytes());
     Archive.write(PublishedTests.archive(handout), entries);
-    return plan;
   }
 
-  private Map<String, byte[]> compiledTests(ProjectLayout handout) throws IOException {
+  private Plan planOf(Assignment assignment) {
+    return Objects.requireNonNull(coursePlans.get(assignment));
+  }
+
+  /**
+   * Writes the newest plan, and the plan of each lab or part that it does not grade.
+   *
+   * @return how many tests each of these files lacks
+   */
+  private Map<String, Integer> writePlans(ProjectLayout handout, Predicate<String> isPublished)
+      throws IOException {
+    Map<String, Integer> lacking = new TreeMap<>();
+    Map<String, Assignment> owners = new HashMap<>();
+    for (Assignment assignment : coursePlans.sequencedKeySet().reversed()) {
+      Plan whole = planOf(assignment);
+      Plan plan =
+          whole
+              .keepingTests(
+                  isPublished.and(test -> assignment.graded().contains(testList.part(test).lab())))
+              .forStudents();
+      Set<Path> files = new TreeSet<>();
+      for (TestList.Part part : plan.tests().map(test -> testList.part(test.name())).toList()) {
+        boolean ownsLab = owners.computeIfAbsent(part.lab(), _ -> assignment).equals(assignment);
+        if (owners.computeIfAbsent(part.name(), _ -> assignment).equals(assignment)) {
+          files.add(HandoutPlans.earlier(handout, ownsLab ? part.lab() : part.name()));
+        }
+      }
+      if (assignment.equals(course.newest())) {
+        if (plan.parts().isEmpty()) {
+          throw new UsageException("PLAN grades none of the tests in this handout; check PARTS");
+        }
+        new UnreachablePoints(plan, testList).warnings().forEach(System.err::println);
+        files = Set.of(HandoutPlans.newest(handout));
+      }
+      for (Path file : files) {
+        PlanFile.write(file, plan);
+        lacking.put(nameOf(file, handout), (int) (whole.tests().count() - plan.tests().count()));
+      }
+    }
+    return lacking;
+  }
+
+  private static String nameOf(Path file, ProjectLayout handout) {
+    return Archive.entryName(handout.root(), file);
+  }
+
+  private Map<String, byte[]> compiledTests(ProjectLayout handout, Map<Path, RedactedTest> redacted)
+      throws IOException {
     Path root = kit.folder();
     Map<String, byte[]> entries = new TreeMap<>();
     for (Path folder : List.of(kit.testClasses(), root.resolve(KitClasses.TEST_SOURCES))) {

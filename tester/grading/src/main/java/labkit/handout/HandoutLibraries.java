@@ -104,7 +104,7 @@ final class HandoutLibraries {
   /** The versions of the artifacts in {@link #REPOSITORY}. */
   private final Map<String, String> versionByArtifact = new TreeMap<>();
 
-  /** The kit's jar will include only the published scripts and {@link EarlierFiles} changes. */
+  /** The kit's jar will include only the published scripts. */
   HandoutLibraries(ProjectLayout project, Path folder, Predicate<Path> isPublishedScript)
       throws IOException {
     this.project = project;
@@ -128,9 +128,9 @@ final class HandoutLibraries {
 
   /**
    * Writes the jars, and their third-party notices beside the folder. Each package that students
-   * receive precompiled has a subfolder of classes in {@code classesRoot}.
+   * receive precompiled has a jar in {@code suppliedJars}.
    */
-  void write(Path classesRoot, Set<String> precompiled) throws IOException {
+  void write(Path suppliedJars, Set<String> precompiled) throws IOException {
     Files.createDirectories(folder);
     for (Path library : libraries) {
       Files.copy(library, folder.resolve(library.getFileName()));
@@ -143,9 +143,9 @@ final class HandoutLibraries {
     writeKit();
     writeApi(sources);
     for (String name : precompiled) {
-      Path jar = folder.resolve(project.givenJar(name).getFileName());
-      Archive.write(jar, classesRoot.resolve(name), classesRoot.resolve(name));
-      publish(name, Archive.read(jar, _ -> true));
+      Path jar = suppliedJars.resolve(project.givenJar(name).getFileName());
+      Files.copy(jar, folder.resolve(jar.getFileName()));
+      Files.copy(jar, addToRepository(name, Archive.read(jar, _ -> true)));
     }
   }
 
@@ -178,18 +178,20 @@ final class HandoutLibraries {
         entries.put(API_SOURCES + name, bytes);
       }
     });
-    publish("api", entries);
+    Archive.write(addToRepository("api", entries), entries);
   }
 
-  /** The version is a hash, because Maven keeps a copy of each version and never looks again. */
-  private void publish(String artifact, Map<String, byte[]> entries) throws IOException {
+  /**
+   * Writes an artifact's pom, and returns where its jar goes. The version is a hash, because Maven
+   * keeps a copy of each version and never looks again.
+   */
+  private Path addToRepository(String artifact, Map<String, byte[]> entries) throws IOException {
     Sha256 hash = new Sha256();
     new TreeMap<>(entries).forEach(hash::addFile);
     String version = hash.hex().substring(0, VERSION_LENGTH);
     Path directory =
         Files.createDirectories(folder.resolveSibling(REPOSITORY).resolve(artifact, version));
     String name = artifact + "-" + version;
-    Archive.write(directory.resolve(name + ".jar"), entries);
     Files.writeString(
         directory.resolve(name + ".pom"),
         """
@@ -202,6 +204,7 @@ final class HandoutLibraries {
         """
             .formatted(artifact, version));
     versionByArtifact.put(artifact, version);
+    return directory.resolve(name + ".jar");
   }
 
   private boolean isForStudents(String name) {
@@ -222,7 +225,7 @@ final class HandoutLibraries {
 
   private void addSources(Path root, Predicate<Path> isWanted, Map<String, byte[]> entries)
       throws IOException {
-    for (Path file : HandoutWriter.filesIn(root)) {
+    for (Path file : SourceFiles.in(root)) {
       Path path = root.relativize(file);
       String name = Archive.entryName(root, file);
       if (isWanted.test(path) && isForStudents(name)) {

@@ -28,7 +28,7 @@ import labkit.solution.PrivateTests;
 import labkit.solution.SolutionCompiler;
 import labkit.solution.SolutionRejectedException;
 
-/** Writes the files of a handout for the chosen labs into a new folder. */
+/** Writes the files of a handout for a course into a new folder. */
 final class HandoutWriter {
 
   private static final Path DOCS = Path.of("docs");
@@ -36,16 +36,11 @@ final class HandoutWriter {
   private static final Path RULES = STUDENTS_PAGES.resolve("submission-rules.md");
   private static final Path PICTURES = DOCS.resolve("pictures");
 
-  /** Files that editors, merges and compilers leave behind. They could leak a solution. */
-  private static final Pattern LEFTOVER =
-      Pattern.compile(".*(~|\\.(bak|class|orig|rej|sw[a-p]))|#.*#|\\.[#_].*|\\.DS_Store|\\.git");
-
   /** These are copied as plain UTF-8, so that the instructor finds out if one is unreadable. */
   private static final Pattern PAGE_OR_SCRIPT = Pattern.compile(".*\\.(md|play)|choices\\.txt");
 
   private static final Path TEMPLATES = Path.of("src", "handout");
   private static final Pattern IMPORT = Pattern.compile("(?m)^import ([a-z.]+\\.[A-Z]\\w*);$");
-  private static final String RAFT = "raft";
 
   /** Files that every handout includes, besides the students' pages. */
   private static final String COPIED_FILES =
@@ -60,7 +55,7 @@ final class HandoutWriter {
 
   private final Path folder;
   private final List<Lab> labs;
-  private final Map<String, String> environment;
+  private final Course course;
   private final LabPages pages;
   private final PrivateTests privateTests;
 
@@ -71,40 +66,27 @@ final class HandoutWriter {
 
   private final Set<String> precompiledPackages;
 
-  /** The packages in {@code alsoPrecompiled} get a jar even if students write them too. */
-  HandoutWriter(
-      ProjectLayout project,
-      Path folder,
-      List<Lab> labs,
-      Set<String> alsoPrecompiled,
-      Map<String, String> environment)
-      throws IOException {
+  HandoutWriter(ProjectLayout project, Path folder, Course course) throws IOException {
     this.project = project;
     this.folder = folder;
-    this.labs = labs;
-    this.environment = environment;
+    this.course = course;
+    labs = course.labs(project);
     privateTests = new PrivateTests(project);
     pages = new LabPages(labs, Lab.all(project));
     studentPackages =
         labs.stream().flatMap(lab -> lab.studentPackages().stream()).collect(Collectors.toSet());
     neededPackages = Lab.packagesOf(labs);
-    precompiledPackages = Lab.precompiledPackages(labs);
-    precompiledPackages.addAll(alsoPrecompiled);
-    if (!environment.getOrDefault("RAFT", "").isBlank()) {
-      precompiledPackages.add(RAFT);
-    }
+    precompiledPackages = course.supplied().keySet();
   }
 
   static void printNote(String message) {
     System.err.println("note: " + message);
   }
 
-  void write(Optional<HandoutGrading> grading, Optional<CourseIntro> intro)
-      throws IOException, SolutionRejectedException {
+  /** Returns the scripts that it has left out, because only secret tests play them. */
+  Set<Path> write(Path suppliedJars, Optional<HandoutGrading> grading) throws IOException {
     copyTests();
-    if (grading.isPresent()) {
-      grading.get().redactSources(new ProjectLayout(folder));
-    }
+    Map<Path, RedactedTest> redacted = redactTests();
     Set<Path> privateScripts =
         PrivateScripts.find(project, new ProjectLayout(folder), neededPackages);
     Predicate<Path> isPublishedScript =
@@ -113,7 +95,7 @@ final class HandoutWriter {
                 && !privateScripts.contains(script);
     HandoutLibraries libraries =
         new HandoutLibraries(project, new ProjectLayout(folder).lib(), isPublishedScript);
-    writeLibraries(libraries);
+    libraries.write(suppliedJars, precompiledPackages);
     copyFiles(isPublishedScript);
     writeLabSpecificFiles();
 
@@ -123,9 +105,9 @@ final class HandoutWriter {
 
     copyImportedContracts();
     if (grading.isPresent()) {
-      writeGrading(grading.get());
+      grading.get().write(new ProjectLayout(folder), studentPackages, redacted);
     }
-    LabTexts texts = new LabTexts(project, folder, labs, precompiledPackages, grading.isPresent());
+    LabTexts texts = new LabTexts(project, folder, course, labs, grading.isPresent());
     Path usage = project.buildFile("usage");
     writeText(usage, texts.addGraderTargets(TextFile.read(usage)));
     Map<String, String> replacements = new HashMap<>(texts.placeholders());
@@ -136,22 +118,28 @@ final class HandoutWriter {
       fillPlaceholders(file, replacements);
     }
     adaptLinks();
-    if (intro.isPresent()) {
-      intro.get().addTo(folder.resolve("README.md"));
+    String intro = course.intro();
+    if (intro != null) {
+      new CourseIntro(intro).addTo(folder.resolve("README.md"));
     }
     copyLinkedPictures();
     setAsideGivenTests();
+    return privateScripts;
   }
 
-  private void writeGrading(HandoutGrading grading) throws IOException {
-    Plan published = grading.write(new ProjectLayout(folder), studentPackages);
-    new AdaptedPages(
-            grading.coursePlan(), test -> published.test(test).isPresent(), TestList.read(project))
-        .rewriteIn(folder, grading.labNumbers());
-    if (!environment.getOrDefault("RAFT", "").isBlank()) {
-      printNote(
-          "students' make grade uses RAFT, but the grader's given Raft is the one in src/main/java");
+  /** Removes the withheld tests from the handout's sources. */
+  private Map<Path, RedactedTest> redactTests() throws IOException {
+    Map<Path, RedactedTest> redacted = new HashMap<>();
+    for (Map.Entry<Path, Set<String>> each :
+        RedactedTest.byFile(course.withheldTests(), project).entrySet()) {
+      Path file = new ProjectLayout(folder).testSources().resolve(each.getKey());
+      if (Files.exists(file)) {
+        RedactedTest test = RedactedTest.of(SourceText.of(file).text(), each.getValue());
+        Files.writeString(file, test.source());
+        redacted.put(each.getKey(), test);
+      }
     }
+    return redacted;
   }
 
   /** Students need not read the tests of a package that they do not write, but can run them. */
@@ -167,7 +155,7 @@ final class HandoutWriter {
 
   /** The files in src/handout that belong in this handout, as relative paths. */
   private List<Path> templateFiles() throws IOException {
-    return filesIn(TEMPLATES).stream()
+    return SourceFiles.in(TEMPLATES).stream()
         .map(TEMPLATES::relativize)
         .filter(file -> !pages.isOmitted(file) && !isOtherLabsExample(file))
         .toList();
@@ -180,7 +168,7 @@ final class HandoutWriter {
   }
 
   private void adaptLinks() throws IOException {
-    for (Path file : markdownFilesIn(folder)) {
+    for (Path file : SourceFiles.markdownIn(folder)) {
       Files.writeString(file, pages.adapt(folder.relativize(file), Files.readString(file)));
     }
   }
@@ -189,7 +177,7 @@ final class HandoutWriter {
     for (String file : List.of(COPIED_FILES.split("\\s+"))) {
       copy(Path.of(file), Path.of(file));
     }
-    for (Path file : filesIn(DOCS)) {
+    for (Path file : SourceFiles.in(DOCS)) {
       boolean isReplaced = Files.exists(TEMPLATES.resolve(file));
       boolean isAssignment = LabPages.isNumbered(file) && !pages.isOmitted(file);
       if ((isAssignment || file.startsWith(STUDENTS_PAGES)) && !isReplaced) {
@@ -210,10 +198,10 @@ final class HandoutWriter {
    */
   private void copyLinkedPictures() throws IOException {
     StringBuilder markdown = new StringBuilder();
-    for (Path file : markdownFilesIn(folder)) {
+    for (Path file : SourceFiles.markdownIn(folder)) {
       markdown.append(Files.readString(file).replace("%20", " "));
     }
-    for (Path picture : filesIn(PICTURES)) {
+    for (Path picture : SourceFiles.in(PICTURES)) {
       if (markdown.indexOf(DOCS.relativize(picture).toString()) >= 0) {
         copy(picture, picture);
       }
@@ -231,16 +219,6 @@ final class HandoutWriter {
       if (withheld.contains(file)) {
         printNote(source + " is left out of the handout, because build/lab-tests does not list it");
       }
-    }
-    if (Files.exists(project.buildFile("lab-tests"))) {
-      labs.stream()
-          .map(Lab::testPackage)
-          .distinct()
-          .filter(name -> !privateTests.packagesWithListedTests().contains(name))
-          .forEach(name ->
-              printNote(
-                  "build/lab-tests lists no test of the package %s, so all of them are published"
-                      .formatted(name)));
     }
   }
 
@@ -271,17 +249,6 @@ final class HandoutWriter {
     }
   }
 
-  private void writeLibraries(HandoutLibraries libraries)
-      throws IOException, SolutionRejectedException {
-    Path classes = Files.createTempDirectory(project.target(), "staging-");
-    try {
-      SolutionCompiler.compilePackages(project, environment, precompiledPackages, classes);
-      libraries.write(classes, precompiledPackages);
-    } finally {
-      FileTree.delete(classes);
-    }
-  }
-
   /** The contents of build/labs, with only the chosen labs and the labs that they need. */
   private String filteredLabList() throws IOException {
     Set<String> names =
@@ -300,7 +267,7 @@ final class HandoutWriter {
     Set<String> others = new TreeSet<>(Lab.all(project).stream().map(Lab::testPackage).toList());
     others.removeAll(neededPackages);
     Set<Path> imported = new TreeSet<>();
-    for (Path file : filesIn(folder.resolve(project.mainSources()))) {
+    for (Path file : SourceFiles.in(folder.resolve(project.mainSources()))) {
       IMPORT
           .matcher(SourceText.of(file).text())
           .results()
@@ -318,7 +285,7 @@ final class HandoutWriter {
 
   private void copyPackages(Path from, Path to, Set<String> packages, Predicate<Path> isWanted)
       throws IOException {
-    for (Path file : filesIn(from)) {
+    for (Path file : SourceFiles.in(from)) {
       Path path = from.relativize(file);
       if (packages.contains(KitFiles.labPackageOf(path)) && isWanted.test(path)) {
         copy(file, to.resolve(path));
@@ -336,21 +303,5 @@ final class HandoutWriter {
 
   private void writeText(Path destination, String text) throws IOException {
     Files.writeString(FileTree.withParents(folder.resolve(destination)), text);
-  }
-
-  /** The files below a folder, except editor and build leftovers and nested .git folders. */
-  static List<Path> filesIn(Path folder) throws IOException {
-    return FileTree.files(folder).stream()
-        .filter(file -> !isLeftover(folder.relativize(file)))
-        .toList();
-  }
-
-  static List<Path> markdownFilesIn(Path folder) throws IOException {
-    return filesIn(folder).stream().filter(file -> file.toString().endsWith(".md")).toList();
-  }
-
-  private static boolean isLeftover(Path path) {
-    return StreamSupport.stream(path.spliterator(), false)
-        .anyMatch(name -> LEFTOVER.matcher(name.toString()).matches());
   }
 }

@@ -107,7 +107,7 @@ final class LabPages {
   /** A note for each link in a finished handout that leads to a missing file. */
   static List<String> deadLinks(Path folder) throws IOException {
     List<String> notes = new ArrayList<>();
-    for (Path file : HandoutWriter.markdownFilesIn(folder)) {
+    for (Path file : SourceFiles.markdownIn(folder)) {
       for (MatchResult link : ANY_LINK.matcher(Files.readString(file)).results().toList()) {
         String target = link.group(1);
         if (!URL.matcher(target).matches()

@@ -27,14 +27,13 @@ import labkit.command.HandoutGrader;
  *
  * @param folder the handout, whose other files must already have been copied
  * @param labs the labs that students implement
- * @param precompiled the packages that students get precompiled
  * @param canGrade whether the handout has a grading plan
  */
 record LabTexts(
     ProjectLayout project,
     Path folder,
+    Course course,
     List<Lab> labs,
-    Collection<String> precompiled,
     boolean canGrade) {
 
   /** The rows of a table that has packages in its second column. */
@@ -45,17 +44,15 @@ record LabTexts(
   Map<String, String> placeholders() throws IOException {
     return Map.of(
         "@labs", String.join("\n", taskLines()),
-        "@first-step", FirstTest.of(labs.getFirst()).toMarkdown(),
+        "@first-step", firstStep(),
         "@check", canGrade ? "grade" : "test",
         "@commands", String.join("\n", commands()),
         // The templates supply the outer quotes.
         "@lab-names", String.join("\", \"", labs.stream().map(Lab::name).toList()),
         // As under make, the tests of a precompiled package run only if they are asked for.
         "@given-tests",
-            precompiled.stream()
-                .filter(
-                    name -> labs.stream().noneMatch(lab -> lab.studentPackages().contains(name)))
-                .sorted()
+            course.supplied().keySet().stream()
+                .filter(name -> !isWritten(name))
                 .map("            <exclude>%s/**</exclude>\n"::formatted)
                 .collect(Collectors.joining()));
   }
@@ -116,32 +113,88 @@ record LabTexts(
     return "make %-12s # %s".formatted(target, purpose);
   }
 
+  private String firstStep() throws IOException {
+    Lab first = Course.targetsOf(course.newestLabs(), project).getFirst();
+    return FirstTest.of(first).toMarkdown();
+  }
+
+  private boolean isWritten(String packageName) {
+    return labs.stream().anyMatch(lab -> lab.studentPackages().contains(packageName));
+  }
+
   /** The README's list of what students implement and what they get precompiled. */
   private List<String> taskLines() throws IOException {
+    List<String> all = labs.stream().map(Lab::part).distinct().toList();
     List<String> lines = new ArrayList<>();
-    for (String part : labs.stream().map(Lab::part).distinct().toList()) {
-      lines.add(heading(part));
-      List<String> files = new ArrayList<>();
-      for (String name : testPackages(part)) {
-        List<String> skeletons = skeletonClassNames(name);
-        if (!skeletons.isEmpty()) {
-          files.add("%s in `src/main/java/%s`".formatted(String.join(", ", skeletons), name));
-        }
+    for (String part : all) {
+      if (course.newestLabs().contains(part)) {
+        lines.addAll(describeTask(part));
       }
-      lines.add("  You implement " + String.join(", and ", files) + ".");
     }
-    if (!precompiled.isEmpty()) {
-      List<Lab> all = Lab.all(project);
-      String packages =
-          precompiled.stream()
-              .map(name -> "`%s` (%s)".formatted(name, displayName(partOwning(name, all))))
-              .collect(Collectors.joining(", "));
-      lines.add("* **Provided in compiled form**, in `lib`: " + packages + ".");
+    List<String> supplied = List.copyOf(course.supplied().keySet());
+    List<String> provided = supplied.stream().filter(name -> !isWritten(name)).toList();
+    if (!provided.isEmpty()) {
+      lines.add("* **Provided in compiled form**, in `lib`: " + listPackages(provided) + ".");
       lines.add(
           "  You can build on this code without doing the lab it comes from; the interfaces you call are in `src/main/java`.");
       lines.add("  To use your own implementation instead, copy it into `src/main/java`.");
     }
+    List<String> duplicated = supplied.stream().filter(this::isWritten).toList();
+    if (!duplicated.isEmpty()) {
+      lines.add("* **Yours, or the course's:** `lib` also has " + listPackages(duplicated) + ".");
+      lines.add("  The course's version runs only if `src/main/java` has no code of yours for that package.");
+    }
+    List<String> earlier = all.stream().filter(it -> !course.newestLabs().contains(it)).toList();
+    if (!earlier.isEmpty()) {
+      lines.add("\nYou can still work on the earlier labs:\n");
+      for (String part : earlier) {
+        lines.addAll(describeTask(part));
+        if (canGrade && course.assignmentFor(part).isPresent()) {
+          lines.add(
+              "  Grade it with `make RUN=\"-run %s\" grade`, and pack it with `make %s`."
+                  .formatted(part, HandoutGrader.handInTarget(part)));
+        }
+      }
+    }
     return lines;
+  }
+
+  private List<String> describeTask(String part) throws IOException {
+    List<String> files = new ArrayList<>();
+    List<String> lines = new ArrayList<>();
+    for (String name : testPackages(part)) {
+      List<String> skeletons = skeletonClassNames(name);
+      if (!skeletons.isEmpty()) {
+        files.add("%s in `src/main/java/%s`".formatted(String.join(", ", skeletons), name));
+      }
+      if (wasSuppliedFirst(name)) {
+        lines.add(
+            "  To start, copy the files in `%s%s` there, without their `.txt`."
+                .formatted(StudentRepository.STARTER_CODE, name));
+      }
+    }
+    lines.addFirst("  You implement " + String.join(", and ", files) + ".");
+    lines.addFirst(heading(part));
+    return lines;
+  }
+
+  /** Then students could have written their own, so the skeleton came as starter code. */
+  private boolean wasSuppliedFirst(String packageName) throws IOException {
+    for (Course.Assignment assignment : course.assignments()) {
+      List<Lab> targets = Course.targetsOf(assignment.labs(), project);
+      if (Lab.packagesOf(targets).contains(packageName)) {
+        return Lab.precompiledPackages(targets).contains(packageName)
+            && course.supplied().containsKey(packageName);
+      }
+    }
+    return false;
+  }
+
+  private String listPackages(List<String> names) throws IOException {
+    List<Lab> all = Lab.all(project);
+    return names.stream()
+        .map(name -> "`%s` (%s)".formatted(name, displayName(Lab.numberOwning(name, all))))
+        .collect(Collectors.joining(", "));
   }
 
   private Set<String> testPackages(String part) {
@@ -151,17 +204,9 @@ record LabTexts(
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  private static String partOwning(String packageName, List<Lab> all) {
-    return all.stream()
-        .filter(lab -> lab.testPackage().equals(packageName))
-        .map(Lab::part)
-        .findFirst()
-        .orElse(packageName);
-  }
-
   private List<String> skeletonClassNames(String packageName) throws IOException {
     Path skeletons = project.skeletons();
-    return HandoutWriter.filesIn(skeletons).stream()
+    return SourceFiles.in(skeletons).stream()
         .map(skeletons::relativize)
         .filter(file -> file.startsWith(packageName))
         .map(file -> "`" + file.getFileName().toString().replace(".java", "") + "`")
@@ -169,7 +214,7 @@ record LabTexts(
   }
 
   /** For example "Lab 3", or a custom lab's name. */
-  private static String displayName(String part) {
+  static String displayName(String part) {
     return Character.isDigit(part.charAt(0)) ? "Lab " + part : part;
   }
 

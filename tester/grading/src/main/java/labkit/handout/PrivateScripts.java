@@ -54,7 +54,7 @@ final class PrivateScripts {
    */
   private static boolean mayHideAScript(Path tests, Path published, Set<String> packages)
       throws IOException {
-    for (Path file : HandoutWriter.filesIn(tests)) {
+    for (Path file : SourceFiles.in(tests)) {
       Path name = tests.relativize(file);
       Path copy = published.resolve(name);
       if (packages.contains(KitFiles.labPackageOf(name))
@@ -73,7 +73,7 @@ final class PrivateScripts {
    */
   private static Set<Path> playedIn(Path root) throws IOException {
     List<JavaFileObject> sources = new ArrayList<>();
-    for (Path file : Files.isDirectory(root) ? HandoutWriter.filesIn(root) : List.<Path>of()) {
+    for (Path file : SourceFiles.in(root)) {
       if (file.toString().endsWith(".java")) {
         sources.add(SimpleJavaFileObject.forSource(file.toUri(), SourceText.of(file).text()));
       }

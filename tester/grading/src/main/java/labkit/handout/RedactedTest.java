@@ -23,6 +23,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import labkit.ProjectLayout;
+import labkit.grader.grades.TestList;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,14 +46,25 @@ import org.apache.commons.lang3.StringUtils;
  * Line numbers are preserved, because the grader's messages cite them.
  *
  * @param removed the names of the methods that are gone
+ * @param removedText their source
  */
-record RedactedTest(String source, Set<String> removed) {
+record RedactedTest(String source, Set<String> removed, String removedText) {
 
-  private static final String PLACEHOLDER =
+  static final String PLACEHOLDER =
       "  // Withheld by your course. The blank lines preserve the line numbers.";
 
   /** Its range includes the comments before it. */
   private record Method(String name, boolean isPrivate, int start, int end) {}
+
+  /** Groups test methods by their file, relative to the root of the tests. */
+  static Map<Path, Set<String>> byFile(Set<String> tests, ProjectLayout project)
+      throws IOException {
+    Map<Path, Set<String>> methods = new TreeMap<>();
+    for (String test : tests) {
+      methods.computeIfAbsent(TestList.read(project).sourceOf(test), _ -> new TreeSet<>()).add(test);
+    }
+    return methods;
+  }
 
   static RedactedTest of(String source, Set<String> tests) throws IOException {
     List<Method> methods = parse(source);
@@ -68,7 +85,12 @@ record RedactedTest(String source, Set<String> removed) {
         throw new UsageException(test + " cannot be withheld, because another test calls it");
       }
     }
-    return new RedactedTest(redacted, removed);
+    String removedText =
+        methods.stream()
+            .filter(method -> removed.contains(method.name))
+            .map(method -> source.substring(method.start, method.end))
+            .collect(Collectors.joining());
+    return new RedactedTest(redacted, removed, removedText);
   }
 
   private static String blank(String source, List<Method> methods, Predicate<String> isRemoved) {

@@ -5,37 +5,37 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.events.OneLine;
 import labkit.files.FileTree;
-import labkit.grader.grades.TestList;
+import labkit.handout.git.Git;
+import labkit.handout.git.Staging;
 import labkit.packaging.Archive;
 import labkit.solution.KitFiles;
-import org.apache.commons.lang3.StringUtils;
 
 /**
  * An instructor's clone of the repository that students pull from. A handout becomes a staged
  * change there; committing and pushing it are left to the instructor.
  *
  * <p>An update merges cleanly because each file has one owner. The kit replaces and deletes only
- * the files in the {@link HandoutManifest}. A <em>starter file</em>, which is a skeleton or the
- * pom, belongs to the students from the moment that they could have a file at its path, so any
- * later version goes to {@link #STARTER_CODE} instead.
+ * the files in the {@link CourseRecord}. A <em>starter file</em>, which is a skeleton or the pom,
+ * belongs to the students from the moment that they could have a file at its path, so any later
+ * version goes to {@link #STARTER_CODE} instead.
  */
-final class StudentRepository {
+final class StudentRepository implements AutoCloseable {
 
   /** Its files end in .txt, so that no editor or grader mistakes them for the student's. */
-  private static final String STARTER_CODE = "lib/starter-code/";
+  static final String STARTER_CODE = "lib/starter-code/";
 
   private static final String POM = "pom.xml";
   private static final String SOURCES = ProjectLayout.DEFAULT_SOLUTION + "/";
@@ -45,9 +45,23 @@ final class StudentRepository {
 
   private final Path folder;
   private final Git git;
-  private final HandoutManifest previous;
+  private final Staging staging;
 
-  /** Throws a {@link UsageException} unless the folder is a clone that can safely be updated. */
+  /**
+   * How a handout changes the repository.
+   *
+   * @param previous the record that it starts from
+   * @param packages all that students will have been given
+   * @param kitFiles the files that later updates may replace or delete
+   * @param starterFiles those that become the students'
+   */
+  record Change(
+      CourseRecord previous,
+      List<String> packages,
+      List<String> kitFiles,
+      List<String> starterFiles) {}
+
+  /** No other command can update the clone until this is closed. */
   StudentRepository(Path folder) throws IOException {
     this.folder = folder;
     if (!Files.exists(folder.resolve(".git"))) {
@@ -56,14 +70,35 @@ final class StudentRepository {
               .formatted(folder));
     }
     git = new Git(folder);
-    if (Files.exists(folder.resolve(HandoutManifest.PATH))) {
-      requireClean();
-      previous = HandoutManifest.readFrom(folder);
-    } else {
+    staging = Staging.begin(git);
+  }
+
+  Path folder() {
+    return folder;
+  }
+
+  Git git() {
+    return git;
+  }
+
+  // ---- What has been published
+
+  /** Reads the last commit's record. Throws unless the clone can safely be updated. */
+  CourseRecord readRecord(ProjectLayout project, CoursePlans plans, HandoutRequest request)
+      throws IOException {
+    Optional<String> text = git.tryText("show", "HEAD:" + CourseRecord.PATH);
+    if (text.isEmpty()) {
       requireEmptyHistory();
-      requireClean();
-      previous = HandoutManifest.EMPTY;
     }
+    // Everything may be staged, because that may be this very update.
+    requireClean(change -> change.charAt(1) != ' ');
+    if (text.isEmpty()) {
+      return CourseRecord.EMPTY;
+    }
+    Path file = folder.resolve(CourseRecord.PATH);
+    return CourseRecord.formatOf(text.get(), file) == 1
+        ? new RecordMigration(git, project, plans, request).read()
+        : CourseRecord.parse(text.get(), file, project);
   }
 
   /** Students get the whole history, so it must not have begun as a copy of the kit, say. */
@@ -80,124 +115,97 @@ final class StudentRepository {
   }
 
   /** An untracked file counts, because it could be committed along with the update. */
-  private void requireClean() throws IOException {
-    List<String> changes = git.lines("status", "--porcelain", "--untracked-files=normal");
-    if (!changes.isEmpty()) {
+  private void requireClean(Predicate<String> counts) throws IOException {
+    Optional<String> change =
+        git.lines("status", "--porcelain", "--untracked-files=normal").stream()
+            .filter(counts)
+            .findFirst();
+    if (change.isPresent()) {
       throw new UsageException(
           "REPO: %s has uncommitted changes, such as %s; commit or discard them first"
-              .formatted(folder, OneLine.of(changes.getFirst().substring("XY ".length()))));
+              .formatted(folder, OneLine.of(change.get().substring("XY ".length()))));
     }
   }
 
-  Path folder() {
-    return folder;
+  /** The author of the last update, for a message. */
+  String lastPublisher() throws IOException {
+    return publisherOf("-1");
   }
 
-  HandoutManifest previous() {
-    return previous;
+  String publisherOf(Revision revision) throws IOException {
+    return publisherOf("-S" + revision.id());
   }
 
-  /** Whether the last handout had this file. */
-  boolean hasPublished(Path file) {
-    return previous.files().contains(Archive.entryName(folder, folder.resolve(file)))
-        && Files.isRegularFile(folder.resolve(file), NOFOLLOW_LINKS);
+  private String publisherOf(String selection) throws IOException {
+    return git
+        .lines("log", selection, "--format=%an (commit %h, %as)", "--", CourseRecord.PATH)
+        .stream()
+        .findFirst()
+        .map(OneLine::of)
+        .orElse("whoever published it");
   }
 
-  /** Replaces a file of a new handout with the version that students have, if they have one. */
-  void keepPublishedVersion(Path handout, Path file) throws IOException {
-    if (hasPublished(file)) {
-      FileTree.copy(
-          folder.resolve(file), handout.resolve(file), StandardCopyOption.REPLACE_EXISTING);
-    }
+  /** Whether a plan or a kit with this hash has ever been published here. */
+  boolean hasEverHad(String hash) throws IOException {
+    return !git.text("log", "-1", "--format=%h", "-S" + hash, "--", CourseRecord.PATH).isEmpty();
   }
 
-  private boolean hasCommits() throws IOException {
-    return !git.text("rev-list", "-1", "--ignore-missing", "HEAD").isEmpty();
+  /** The commit that first had a test's source, if any did. */
+  Optional<String> firstCommitWith(String test) throws IOException {
+    String declaration = "-Svoid %s(".formatted(test);
+    return git.hasCommits()
+        ? git.lines("log", "--reverse", "--format=%h", declaration, "--", "*.java").stream()
+            .findFirst()
+        : Optional.empty();
   }
+
+  // ---- Updating
 
   /**
-   * Throws if pushing the update would also publish a secret in an earlier commit, even one that a
-   * later commit has deleted. Returns a note for each withheld test that is already public.
-   */
-  List<String> checkHistory(SolutionLeaks leaks, List<String> withheldTests) throws IOException {
-    if (!hasCommits()) {
-      return List.of();
-    }
-    for (String line : git.lines("rev-list", "--objects", "HEAD", "--not", "--remotes")) {
-      String id = StringUtils.substringBefore(line, " ");
-      String name = StringUtils.substringAfter(line, " ");
-      if (!name.isEmpty()) { // a file or a folder, rather than a commit
-        var file = new UnpackedFiles.Entry(name, git.run(List.of("cat-file", "-p", id)));
-        List<SolutionLeaks.Leak> found = leaks.findIn(UnpackedFiles.of(file), withheldTests);
-        if (!found.isEmpty()) {
-          throw new UsageException(
-              "REPO: an unpushed commit in %s has %s, as %s; drop that commit, or use a new clone"
-                  .formatted(folder, found.getFirst().secret(), found.getFirst().file()));
-        }
-      }
-    }
-    List<String> notes = new ArrayList<>();
-    for (String test : withheldTests) {
-      String declaration = "-Svoid %s(".formatted(TestList.methodName(test));
-      List<String> commits = git.lines("log", "--format=%h", declaration, "--", "*.java");
-      if (!commits.isEmpty()) {
-        notes.add(
-            "%s is withheld, but students can still read it in commit %s"
-                .formatted(test, commits.getLast()));
-      }
-    }
-    return notes;
-  }
-
-  /**
-   * Stages the change from the last commit to a handout. If this throws, the clone is unchanged.
+   * Moves each starter file of a finished handout aside if students may have their own.
    *
-   * @param handout a folder with a finished handout, which this method rearranges
-   * @param plans what the handout was made for
    * @param packages all of the handout's packages, including the precompiled ones
-   * @return notes for the instructor
    */
-  List<String> stage(Path handout, CoursePlans plans, Collection<String> packages)
+  Change arrange(Path handout, CourseRecord previous, Collection<String> packages, Consumer<String> note)
       throws IOException {
-    requireClean(); // someone may have saved a file while the handout was being built
-    List<String> notes = new ArrayList<>();
-    Set<String> kitFiles = new TreeSet<>(Set.of(HandoutManifest.PATH));
+    Set<String> kitFiles = new TreeSet<>(Set.of(CourseRecord.PATH));
     Set<String> starterFiles = new TreeSet<>();
-    Set<String> removed = new TreeSet<>(previous.files());
     for (Path file : FileTree.files(handout)) {
       String name = Archive.entryName(handout, file);
-      removed.remove(name);
       if (!isStarterFile(name)) {
         kitFiles.add(name);
-      } else if (!mayStudentsHave(name)) {
+      } else if (!mayStudentsHave(name, previous)) {
         starterFiles.add(name);
       } else if (!isInClone(name, file)) {
         String aside = STARTER_CODE + name.replace(SOURCES, "") + ".txt";
         Path moved = Files.move(file, FileTree.withParents(handout.resolve(aside)));
         kitFiles.add(aside);
         if (!isInClone(aside, moved)) {
-          notes.add("students may have their own %s, so the new one is %s".formatted(name, aside));
+          note.accept(
+              "students may have their own %s, so the new one is %s".formatted(name, aside));
         }
       }
     }
-    removed.removeAll(kitFiles);
-    new HandoutManifest(
-            plans.chosen().map(StudentRepository::relativeToKit).orElse(null),
-            plans.parts(),
-            union(previous.labs(), plans.parts()),
-            union(previous.packages(), packages),
-            List.copyOf(kitFiles))
-        .writeTo(handout);
-    List<String> written = union(kitFiles, starterFiles);
-    requireNothingInTheWay(written);
-    git.text("read-tree", "-m", "-u", writeTree(handout, written, removed));
-    return notes;
+    return new Change(
+        previous,
+        union(previous.packages(), packages),
+        List.copyOf(kitFiles),
+        List.copyOf(starterFiles));
   }
 
-  /** Students can read the manifest, and other instructors have the kit in other folders. */
-  private static String relativeToKit(Path file) {
-    return Archive.entryName(
-        ProjectLayout.CURRENT.root().toAbsolutePath(), file.toAbsolutePath().normalize());
+  /** Stages an arranged handout. If this throws, the clone is unchanged. */
+  void stage(Path handout, Change change) throws IOException {
+    List<String> written = union(change.kitFiles, change.starterFiles);
+    Set<String> removed = new TreeSet<>(change.previous.files());
+    removed.removeIf(name -> Files.exists(handout.resolve(name)));
+    String tree = staging.writeTree(handout, written, removed);
+    boolean isStaged = staging.isStaged(tree);
+    // Someone may have saved a file while the handout was being built.
+    requireClean(line -> !isStaged || line.charAt(1) != ' ');
+    if (!isStaged) {
+      requireNothingInTheWay(written, change.previous);
+      staging.stage(tree);
+    }
   }
 
   private static boolean isStarterFile(String name) {
@@ -206,18 +214,14 @@ final class StudentRepository {
   }
 
   /** A student may write any package that they were given precompiled, and add files to it. */
-  private boolean mayStudentsHave(String starterFile) {
+  private static boolean mayStudentsHave(String starterFile, CourseRecord previous) {
     return starterFile.equals(POM)
-        ? !isFirstHandout()
+        ? !previous.equals(CourseRecord.EMPTY)
         : previous.packages().contains(KitFiles.labPackageOf(belowSources(starterFile)));
   }
 
   private static Path belowSources(String name) {
     return Path.of(name.substring(SOURCES.length()));
-  }
-
-  private boolean isFirstHandout() {
-    return previous.equals(HandoutManifest.EMPTY);
   }
 
   private boolean isInClone(String name, Path contents) throws IOException {
@@ -226,9 +230,9 @@ final class StudentRepository {
   }
 
   /** Git would silently replace a file that someone else has committed, or that it ignores. */
-  private void requireNothingInTheWay(List<String> written) throws IOException {
+  private void requireNothingInTheWay(List<String> written, CourseRecord previous) throws IOException {
     Set<String> tracked = Set.copyOf(git.lines("ls-files"));
-    List<String> replaceable = isFirstHandout() ? List.copyOf(tracked) : previous.files();
+    List<String> replaceable = previous.equals(CourseRecord.EMPTY) ? List.copyOf(tracked) : previous.files();
     for (String name : written) {
       Path existing = folder.resolve(name);
       for (Path parent = existing.getParent(); parent != null; parent = parent.getParent()) {
@@ -250,37 +254,19 @@ final class StudentRepository {
     return Files.exists(path, NOFOLLOW_LINKS) && !Files.isDirectory(path, NOFOLLOW_LINKS);
   }
 
-  /**
-   * Builds the new tree in a temporary index, and returns its ID. Unlike {@code git add}, this
-   * takes exactly these files, whatever the instructor's ignore rules say.
-   */
-  private String writeTree(Path handout, List<String> written, Set<String> removed)
-      throws IOException {
-    Path index = handout.toAbsolutePath().resolveSibling("index");
-    Git staging =
-        new Git(
-            handout,
-            Map.of(
-                "GIT_DIR", git.text("rev-parse", "--absolute-git-dir"),
-                "GIT_WORK_TREE", handout.toAbsolutePath().toString(),
-                "GIT_INDEX_FILE", index.toString()));
-    staging.text("read-tree", hasCommits() ? "HEAD" : "--empty");
-    staging.run(concat(List.of("update-index", "--force-remove", "--"), removed));
-    staging.run(
-        concat(List.of("-c", "core.fileMode=true", "update-index", "--add", "--"), written));
-    return staging.text("write-tree");
-  }
-
   /** Git's summary of the staged change, such as "2 files changed"; empty if there is none. */
   String summarizeChange() throws IOException {
     return git.text("diff", "--cached", "--shortstat").strip();
   }
 
-  private static List<String> concat(Collection<String> first, Collection<String> second) {
-    return Stream.concat(first.stream(), second.stream()).toList();
+  private static List<String> union(Collection<String> first, Collection<String> second) {
+    Set<String> all = new TreeSet<>(first);
+    all.addAll(second);
+    return List.copyOf(all);
   }
 
-  private static List<String> union(Collection<String> first, Collection<String> second) {
-    return List.copyOf(new TreeSet<>(concat(first, second)));
+  @Override
+  public void close() throws IOException {
+    staging.close();
   }
 }

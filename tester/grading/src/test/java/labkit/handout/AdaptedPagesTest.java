@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import labkit.AdaptableRequirement;
 import labkit.KitVersion;
 import labkit.ProjectLayout;
@@ -41,7 +42,8 @@ class AdaptedPagesTest {
             .formatted(KitVersion.ofTests(), changes);
     Path file = Files.writeString(folder.resolve("plan"), json);
     Plan plan = PlanFile.read(file, tests);
-    return new AdaptedPages(plan, it -> !plan.adaptations().withheldTests().contains(it), tests);
+    Set<String> withheld = Set.copyOf(plan.adaptations().withheldTests());
+    return new AdaptedPages(plan, withheld, it -> !withheld.contains(it), tests);
   }
 
   private static String adapt(AdaptedPages pages, int lab) throws IOException {
@@ -60,7 +62,7 @@ class AdaptedPagesTest {
   void everyAssignmentShowsItsPoints() throws IOException {
     for (int lab = 1; lab <= 6; lab++) {
       Plan plan = DefaultPlan.of(tests, List.of("" + lab));
-      assertThat(adapt(new AdaptedPages(plan, _ -> true, tests), lab))
+      assertThat(adapt(new AdaptedPages(plan, Set.of(), _ -> true, tests), lab))
           .contains("| Total | %d |".formatted(Math.round(plan.maxPoints())));
     }
   }

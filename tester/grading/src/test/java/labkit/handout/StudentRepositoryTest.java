@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import static labkit.handout.StaffMember.git;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.Map;
 import java.util.Optional;
 import labkit.ProjectLayout;
@@ -23,7 +26,6 @@ class StudentRepositoryTest {
   private static final String RAFT = "src/main/java/raft/Raft.java";
   private static final String RSM = "src/main/java/rsm/Rsm.java";
   private static final String CONTRACT = "src/main/java/raft/RaftPeer.java";
-  private static final List<String> WITHHELD = List.of("TestSecret4A");
 
   @TempDir private Path root;
   private Path course;
@@ -35,17 +37,6 @@ class StudentRepositoryTest {
     student = root.resolve("student");
     git(root, "init", "--bare", "origin");
     git(root, "clone", "origin", "our course");
-  }
-
-  private static String git(Path folder, String... arguments) throws IOException {
-    Map<String, String> environment =
-        Map.of(
-            "GIT_CONFIG_GLOBAL", "/dev/null",
-            "GIT_AUTHOR_NAME", "Ada",
-            "GIT_AUTHOR_EMAIL", "ada@example.org",
-            "GIT_COMMITTER_NAME", "Ada",
-            "GIT_COMMITTER_EMAIL", "ada@example.org");
-    return new Git(folder, environment).text(arguments);
   }
 
   private static void write(Path folder, String text, String... files) throws IOException {
@@ -60,12 +51,37 @@ class StudentRepositoryTest {
     git(clone, "commit", "-m", "Work");
   }
 
+  private static CourseRecord read(StudentRepository repository) throws IOException {
+    StaffMember staff = new StaffMember(repository.folder(), repository.folder());
+    return repository.readRecord(ProjectLayout.CURRENT, staff.plans(), StaffMember.request());
+  }
+
+  private void open(Path clone) throws IOException {
+    try (StudentRepository repository = new StudentRepository(clone)) {
+      read(repository);
+    }
+  }
+
   private List<String> stage(List<String> packages, String version, String... files)
       throws IOException {
     Path handout = Files.createTempDirectory(root, "staging").resolve("handout");
     write(handout, version, files);
-    return new StudentRepository(course)
-        .stage(handout, new CoursePlans(Optional.empty(), List.of("4"), Map.of()), packages);
+    List<String> notes = new ArrayList<>();
+    Course labs =
+        new Course(
+            List.of(new Course.Assignment(List.of("4"), List.of("4"), null)),
+            Set.of(),
+            Set.of(),
+            Map.of(),
+            null);
+    try (StudentRepository repository = new StudentRepository(course)) {
+      StudentRepository.Change change =
+          repository.arrange(handout, read(repository), packages, notes::add);
+      new CourseRecord(null, labs, change.packages(), change.kitFiles())
+          .writeTo(handout, ProjectLayout.CURRENT);
+      repository.stage(handout, change);
+    }
+    return notes;
   }
 
   /** The student gets every update, and git fails if it conflicts. */
@@ -80,11 +96,6 @@ class StudentRepositoryTest {
       git(root, "clone", "origin", "student");
     }
     return notes;
-  }
-
-  private List<String> checkHistory() throws IOException {
-    return new StudentRepository(course)
-        .checkHistory(new SolutionLeaks(ProjectLayout.CURRENT), WITHHELD);
   }
 
   @Test
@@ -127,7 +138,7 @@ class StudentRepositoryTest {
 
     assertThat(git(student, "ls-files").lines())
         .containsExactlyInAnyOrder(
-            HandoutManifest.PATH,
+            CourseRecord.PATH,
             RAFT,
             "lib/gson-2.jar",
             "docs/lab3.md",
@@ -141,7 +152,7 @@ class StudentRepositoryTest {
     publish(List.of("raft"), "new", RAFT, "pom.xml", "lab");
 
     assertThat(stage(List.of("raft"), "new", RAFT, "pom.xml", "lab")).isEmpty();
-    assertThat(new StudentRepository(course).summarizeChange()).isEmpty();
+    assertThat(git(course, "status", "--porcelain")).isEmpty();
   }
 
   @Test
@@ -160,7 +171,7 @@ class StudentRepositoryTest {
     publish(List.of("raft"), "old", RAFT);
     write(course, "secret", file);
 
-    assertThatThrownBy(() -> new StudentRepository(course))
+    assertThatThrownBy(() -> open(course))
         .hasMessageContainingAll("uncommitted changes", file);
   }
 
@@ -187,40 +198,27 @@ class StudentRepositoryTest {
     git(course, "checkout", "--orphan", "students");
     git(course, "rm", "-rf", ".");
 
-    assertThatThrownBy(() -> new StudentRepository(course))
+    assertThatThrownBy(() -> open(course))
         .hasMessageContainingAll(RAFT, "start with an empty repository");
   }
 
   @Test
   void refusesAFolderThatIsNotTheTopOfAClone() throws IOException {
     Path inner = Files.createDirectory(course.resolve("inner"));
-    assertThatThrownBy(() -> new StudentRepository(inner)).hasMessageContaining("top folder");
+    assertThatThrownBy(() -> open(inner)).hasMessageContaining("top folder");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "{}", "<<<<<<< HEAD"})
+  @ValueSource(strings = {"", "{}", "{\"format\": 2}", "<<<<<<< HEAD"})
   void refusesADamagedManifest(String text) throws IOException {
-    commit(course, text, HandoutManifest.PATH);
-    assertThatThrownBy(() -> new StudentRepository(course)).hasMessageContaining("is damaged");
+    commit(course, text, CourseRecord.PATH);
+    assertThatThrownBy(() -> open(course)).hasMessageContaining("is damaged");
   }
 
   @Test
-  void refusesToFollowAnUnpushedCommitThatHasTheSolution() throws IOException {
-    publish(List.of("rsm"), "skeleton", RSM);
-    assertThat(checkHistory()).isEmpty();
-    commit(course, Files.readString(Path.of(RSM)), RSM);
-    commit(course, "skeleton", RSM);
-
-    assertThatThrownBy(this::checkHistory).hasMessageContainingAll("an unpushed commit", RSM);
-  }
-
-  @Test
-  void aTestIsWithheldInTimeOnlyUntilItHasBeenPushed() throws IOException {
-    stage(List.of(), "void TestSecret4A() {}", "src/test/java/rsm/RsmTest.java");
-    git(course, "commit", "-m", "Lab 4");
-    assertThatThrownBy(this::checkHistory).hasMessageContaining("the withheld TestSecret4A");
-
-    git(course, "push");
-    assertThat(checkHistory()).singleElement().asString().contains("can still read it in commit");
+  void refusesASecondCommandAtTheSameTime() throws IOException {
+    try (StudentRepository _ = new StudentRepository(course)) {
+      assertThatThrownBy(() -> open(course)).hasMessageContaining("another make handout");
+    }
   }
 }

@@ -104,7 +104,8 @@ public record KitClasses(
 
   /** The same kit, whose class paths make the tests follow these adaptations. */
   public KitClasses adaptedBy(Adaptations adaptations) {
-    if (adaptations.withoutWithheld().equals(Adaptations.NONE)) {
+    // In a handout, tests that are told nothing follow the newest plan, which may be another.
+    if (adaptations.withoutWithheld().equals(Adaptations.NONE) && hasReference()) {
       return new KitClasses(project, hash, reference, folder, Optional.empty(), snapshot);
     }
     String text = adaptations.withoutWithheld().toResource();

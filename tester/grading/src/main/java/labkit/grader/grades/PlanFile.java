@@ -78,7 +78,12 @@ public final class PlanFile {
 
   /** Checks only the plan's shape, since another version's may name tests that this kit lacks. */
   public static Plan readUnchecked(Path file) throws UnknownFormatException {
-    if (!(FileFormat.removeFormatNumber(file.toString(), parse(file)) instanceof JsonObject json)) {
+    return fromJson(file, parse(file));
+  }
+
+  /** The same for a plan that is part of this file, or an earlier version of it. */
+  public static Plan fromJson(Path file, JsonElement plan) throws UnknownFormatException {
+    if (!(FileFormat.removeFormatNumber(file.toString(), plan) instanceof JsonObject json)) {
       throw new UsageException(file + " is not a valid plan: it must contain a JSON object");
     }
     if (json.has("seeds")) { // reported once, not for each test that inherits it

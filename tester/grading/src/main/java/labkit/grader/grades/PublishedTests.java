@@ -18,10 +18,10 @@ import labkit.packaging.Archive;
  *
  * @param labs the numbers of the labs that students do, or a custom lab's name
  * @param testsByTarget the tests of each line of {@code build/labs}
- * @param withheld how many tests of the course's plan the handout lacks
+ * @param withheld how many of the course's tests each plan lacks, by its path in the handout
  */
 public record PublishedTests(
-    List<String> labs, Map<String, List<Found>> testsByTarget, int withheld) {
+    List<String> labs, Map<String, List<Found>> testsByTarget, Map<String, Integer> withheld) {
 
   /** The name of this index in the {@link #archive}. */
   public static final String ENTRY = "index.json";
@@ -29,10 +29,6 @@ public record PublishedTests(
   /** Not a jar, which the kit would take for one of the student's libraries. */
   public static Path archive(ProjectLayout handout) {
     return handout.lib().resolve("tests.zip");
-  }
-
-  public static Path planFile(ProjectLayout handout) {
-    return handout.buildFile(PlanFile.NAME);
   }
 
   public static PublishedTests read(ProjectLayout handout) throws IOException {

@@ -49,13 +49,23 @@ final class HandIn {
 
   private final String target;
   private final Request request;
+  private final Part part; // the first, if the target is a whole lab's
+  private final String labOrPart;
   private final HandoutCourse course;
   private final Path zip;
 
   HandIn(String target, Request request) throws IOException {
     this.target = target;
     this.request = request;
-    course = HandoutCourse.read(request.project());
+    HandoutCourse newest = HandoutCourse.read(request.project());
+    part =
+        newest.testList().parts().stream()
+            .filter(it -> List.of(handInTarget(it.name()), handInTarget(it.lab())).contains(target))
+            .findFirst()
+            .orElseThrow();
+    boolean isWholeLab = target.equals(handInTarget(part.lab()));
+    labOrPart = isWholeLab ? part.lab() : part.name();
+    course = isWholeLab ? newest.assignmentFor(part.lab()) : newest.assignmentFor(part);
     zip = request.project().target().resolve("handin").resolve(target + ".zip");
   }
 
@@ -70,13 +80,7 @@ final class HandIn {
 
   /** Returns the exit status. */
   int run() throws IOException {
-    Part part =
-        course.testList().parts().stream()
-            .filter(it -> List.of(handInTarget(it.name()), handInTarget(it.lab())).contains(target))
-            .findFirst()
-            .orElseThrow();
-    List<Lab> needed =
-        course.neededLabs(target.equals(handInTarget(part.lab())) ? part.lab() : part.name());
+    List<Lab> needed = course.neededLabs(labOrPart);
     // One upload serves the whole plan, so it needs the plan's earlier labs too.
     List<String> order = course.testList().parts().stream().map(Part::lab).toList();
     List<Lab> graded =
@@ -224,7 +228,9 @@ final class HandIn {
           request.solution(), String.join(" and ", untouchedPackages));
     }
     System.out.printf(
-        "It follows the submission policy, so you can upload it. To see your points, run %s %sgrade%n",
-        request.program(), request.variables());
+        "It follows the submission policy, so you can upload it. To see your points, run %s %s%sgrade%n",
+        request.program(),
+        request.variables(),
+        course.isNewest() ? "" : "RUN=\"-run %s\" ".formatted(labOrPart));
   }
 }

@@ -3,7 +3,18 @@ package labkit.grader.student;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import labkit.HandoutPlans;
+import labkit.files.WithheldTests;
+import labkit.grader.grades.Plan.LabPart;
+import labkit.grader.grades.Plan.PlannedTest;
+import labkit.grader.grades.TestList.Part;
+import labkit.packaging.Archive;
+import org.apache.commons.io.function.Uncheck;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import labkit.Lab;
@@ -24,24 +35,124 @@ import labkit.grader.submissions.WorkingCopy;
 import labkit.solution.InputFiles;
 import labkit.verdict.ReplayLine;
 
-/** What a handout knows about how its course grades. */
-record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
+/**
+ * What a handout knows about how its course grades one assignment.
+ *
+ * @param planFile one of the {@link HandoutPlans}
+ */
+record HandoutCourse(Path planFile, Plan plan, TestList testList, PublishedTests published) {
 
+  /** Reads the newest assignment. */
   static HandoutCourse read(ProjectLayout handout) throws IOException {
     PublishedTests published = PublishedTests.read(handout);
-    TestList testList = TestList.ofHandout(handout, published);
-    PlanFile.requireUniqueKeys(PublishedTests.planFile(handout));
+    return read(HandoutPlans.newest(handout), TestList.ofHandout(handout, published), published);
+  }
+
+  private static HandoutCourse read(Path file, TestList testList, PublishedTests published) {
+    PlanFile.requireUniqueKeys(file);
     try {
-      Plan plan = PlanFile.read(PublishedTests.planFile(handout), testList);
-      return new HandoutCourse(plan, testList, published);
+      return new HandoutCourse(file, PlanFile.read(file, testList), testList, published);
     } catch (UnknownFormatException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
   }
 
+  /** Reads the assignment that a value of {@code -run} refers to. */
+  static HandoutCourse read(ProjectLayout handout, Pattern run) throws IOException {
+    return read(handout).assignmentFor(run);
+  }
+
+  /**
+   * The assignment that grades the lab or part with this name. For any other pattern, it is the
+   * newest that has a part with a matching name or, failing that, a matching test.
+   */
+  private HandoutCourse assignmentFor(Pattern run) throws IOException {
+    Optional<Part> named =
+        testList.parts().stream().filter(part -> isNamed(part, run)).findFirst();
+    if (named.isPresent()) {
+      HandoutCourse course =
+          named.get().lab().equals(run.pattern())
+              ? assignmentFor(run.pattern())
+              : assignmentFor(named.get());
+      if (course.plan.tests().anyMatch(test -> isNamed(testList.part(test.name()), run))) {
+        return course;
+      }
+    }
+    List<HandoutCourse> all = new ArrayList<>();
+    for (Path file : HandoutPlans.all(testList.project())) {
+      all.add(withPlan(file));
+    }
+    return Stream.concat(
+            all.stream().filter(it -> !PartSelection.namedParts(it.plan, run).isEmpty()),
+            all.stream().filter(it -> !it.partsWithTests(run).isEmpty()))
+        .findFirst()
+        .orElseThrow(() ->
+            new UsageException(
+                "-run %s selects no graded part; choose from %s%s"
+                    .formatted(
+                        run,
+                        all.reversed().stream()
+                            .flatMap(it -> it.plan.parts().stream())
+                            .map(LabPart::name)
+                            .distinct()
+                            .collect(Collectors.joining(", ")),
+                        WithheldTests.hint(testList.project()))));
+  }
+
+  HandoutCourse assignmentFor(String lab) {
+    return withPlan(HandoutPlans.of(testList.project(), lab));
+  }
+
+  HandoutCourse assignmentFor(Part part) {
+    return withPlan(HandoutPlans.of(testList.project(), part.name(), part.lab()));
+  }
+
+  private HandoutCourse withPlan(Path file) {
+    return file.equals(planFile) ? this : read(file, testList, published);
+  }
+
+  private static boolean isNamed(Part part, Pattern run) {
+    return List.of(part.name(), part.lab()).contains(run.pattern());
+  }
+
+  /** The parts whose names match or, if there are none, that have a test that does. */
+  PartSelection select(Pattern run) {
+    List<LabPart> named = PartSelection.namedParts(plan, run);
+    return PartSelection.of(plan, named.isEmpty() ? partsWithTests(run) : named);
+  }
+
+  private List<LabPart> partsWithTests(Pattern run) {
+    return plan.parts().stream()
+        .filter(part ->
+            part.tests().stream()
+                .map(PlannedTest::name)
+                .anyMatch(test -> run.matcher(test).find() || isNamed(testList.part(test), run)))
+        .toList();
+  }
+
+  boolean isNewest() {
+    return planFile.equals(HandoutPlans.newest(testList.project()));
+  }
+
+  /** The value of {@code -run} that selects one of this plan's parts, as a word of a command. */
+  String selectionOf(LabPart part) {
+    // A later plan may use the same names for its own parts.
+    String test = part.tests().getFirst().name();
+    String name = isNewest() || part.name().equals(testList.part(test).name()) ? part.name() : test;
+    return name.matches("\\w+") ? name : "'" + name.replaceAll("\\W", ".") + "'";
+  }
+
+  /** How many tests the course grades that this plan lacks. */
+  int withheldTests() {
+    return published
+        .withheld()
+        .getOrDefault(Archive.entryName(testList.project().root(), planFile), 0);
+  }
+
   HandoutCourse withOneRun() {
     String first = plan.tests().findFirst().orElseThrow().name();
-    return new HandoutCourse(plan.keepingTests(first::equals).withSeeds(1), testList, published);
+    Plan one = plan.keepingTests(first::equals).withSeeds(1);
+    return new HandoutCourse(planFile, one, testList, published);
   }
 
   /**
@@ -77,12 +188,10 @@ record HandoutCourse(Plan plan, TestList testList, PublishedTests published) {
   /** Everything that a student's command reads. */
   static InputFiles inputsOf(Request request) {
     ProjectLayout handout = request.project();
-    return new InputFiles(
-        handout,
-        List.of(request.solution()),
-        Stream.of(PlanFile.NAME, "labs", "allowed", "kit-files", "jvm.args", "sim.args")
-            .map(handout::buildFile)
-            .toList());
+    List<Path> files = Uncheck.get(() -> HandoutPlans.all(handout));
+    Stream.of("labs", "allowed", "kit-files", "jvm.args", "sim.args")
+        .forEach(name -> files.add(handout.buildFile(name)));
+    return new InputFiles(handout, List.of(request.solution()), files);
   }
 
   /** The command that runs a test on the student's solution and this Raft. */

@@ -21,27 +21,14 @@ import labkit.grader.grades.Plan.LabPart;
  */
 record PartSelection(Set<String> asked, Set<String> included) {
 
-  /** The parts whose names match or, if there are none, that have a test that does. */
-  static PartSelection of(Plan plan, Pattern run) {
-    List<LabPart> parts = plan.parts();
-    List<LabPart> chosen = parts.stream().filter(part -> run.matcher(part.name()).find()).toList();
-    if (chosen.isEmpty()) {
-      chosen =
-          parts.stream()
-              .filter(part -> part.tests().stream().anyMatch(it -> run.matcher(it.name()).find()))
-              .toList();
-    }
-    if (chosen.isEmpty()) {
-      throw new UsageException(
-          "-run %s selects no graded part; choose from %s%s"
-              .formatted(
-                  run,
-                  parts.stream().map(LabPart::name).collect(Collectors.joining(", ")),
-                  WithheldTests.hint(KitJar.HOME)));
-    }
+  static List<LabPart> namedParts(Plan plan, Pattern run) {
+    return plan.parts().stream().filter(part -> run.matcher(part.name()).find()).toList();
+  }
+
+  static PartSelection of(Plan plan, List<LabPart> chosen) {
     Set<String> asked = chosen.stream().map(LabPart::name).collect(Collectors.toSet());
     Set<String> included = new HashSet<>(asked);
-    for (LabPart part : parts.reversed()) {
+    for (LabPart part : plan.parts().reversed()) {
       if (included.contains(part.name())) {
         included.addAll(part.needs());
       }

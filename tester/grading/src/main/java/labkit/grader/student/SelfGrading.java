@@ -130,8 +130,8 @@ final class SelfGrading {
     this.spare = spare;
     inputs = HandoutCourse.inputsOf(request);
     gradedInputs = inputs.fingerprint();
-    course = narrow.apply(HandoutCourse.read(request.project()));
-    PartSelection selection = PartSelection.of(course.plan(), request.selection());
+    course = narrow.apply(HandoutCourse.read(request.project(), request.selection()));
+    PartSelection selection = course.select(request.selection());
     Submission sources =
         HandoutCourse.readSolution(request.solution(), course.plan().labs(course.testList()));
     version = sources.hash();

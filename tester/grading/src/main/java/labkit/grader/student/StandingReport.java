@@ -161,17 +161,12 @@ final class StandingReport {
     if (passed.isEmpty() || standing.firstPartNotPassed().isEmpty()) {
       return "";
     }
-    String name = passed.getLast().part().name();
-    return "to audit %s now: %s".formatted(name, gradeCommand(name));
+    LabPart last = passed.getLast().part();
+    return "to audit %s now: %s".formatted(last.name(), gradeCommand(last));
   }
 
-  private String gradeCommand(String part) {
-    return command("RUN=\"-run %s\" grade".formatted(selection(part)));
-  }
-
-  /** A custom part's name may need quoting. */
-  private static String selection(String part) {
-    return part.matches("\\w+") ? part : "'" + part.replaceAll("\\W", ".") + "'";
+  private String gradeCommand(LabPart part) {
+    return command("RUN=\"-run %s\" grade".formatted(course.selectionOf(part)));
   }
 
   private static String score(Optional<Double> points, double maxPoints) {
@@ -189,7 +184,7 @@ final class StandingReport {
 
   private void addCaveats() {
     String caveats = "The points are an estimate, because your course grades with other seeds.";
-    int withheld = course.published().withheld();
+    int withheld = course.withheldTests();
     if (withheld > 0) {
       caveats +=
           " It also grades %s that you do not have."
@@ -247,10 +242,11 @@ final class StandingReport {
     standing.parts().subList(0, standing.parts().indexOf(part)).stream()
         .filter(earlier -> !earlier.failures().isEmpty())
         .limit(1)
-        .map(earlier -> earlier.part().name())
-        .forEach(name ->
+        .map(PartProgress::part)
+        .forEach(earlier ->
             addWrapped(
-                name + " still fails too, and may be the cause. To see why:", gradeCommand(name)));
+                earlier.name() + " still fails too, and may be the cause. To see why:",
+                gradeCommand(earlier)));
   }
 
   /** As many as fit on one line. */

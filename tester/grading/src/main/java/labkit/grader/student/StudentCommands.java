@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.HandoutPlans;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
@@ -67,7 +68,7 @@ public record StudentCommands(GradingMachine machine) implements HandoutGrader {
       throw new UsageException(
           "This handout cannot grade, because it lacks %s or %s; try the target test instead"
               .formatted(
-                  PublishedTests.planFile(request.project()),
+                  HandoutPlans.newest(request.project()),
                   PublishedTests.archive(request.project())));
     }
   }
@@ -82,7 +83,7 @@ public record StudentCommands(GradingMachine machine) implements HandoutGrader {
   }
 
   private static boolean hasPlan(ProjectLayout project) {
-    return Files.exists(PublishedTests.planFile(project))
+    return Files.exists(HandoutPlans.newest(project))
         && Files.exists(PublishedTests.archive(project));
   }
 }

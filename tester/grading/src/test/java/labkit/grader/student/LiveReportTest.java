@@ -239,7 +239,7 @@ class LiveReportTest {
   private static LikeliestFirst orderAfter(Failed... lastFailures) {
     return new LikeliestFirst(
         SampleHandout.PLAN.parts(),
-        PartSelection.of(SampleHandout.PLAN, Pattern.compile("")),
+        PartSelection.of(SampleHandout.PLAN, SampleHandout.PLAN.parts()),
         new GradingHistory("", List.of(lastFailures), Set.of(), Set.of()),
         /* stopsEarly= */ true,
         _ -> true);

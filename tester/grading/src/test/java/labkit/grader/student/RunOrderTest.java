@@ -59,7 +59,7 @@ class RunOrderTest {
                   part("4A", "TestBasic4A", "TestExploreCalls4A", "TestConcurrent4A"),
                   part("4B", "TestBasic4B", "TestTorturePuts4B"))));
 
-  private static final PartSelection ALL = PartSelection.of(PLAN, Pattern.compile(""));
+  private static final PartSelection ALL = PartSelection.of(PLAN, PLAN.parts());
   private static final RunKey PUTS = new RunKey("TestTorturePuts4B", RaftImplementation.OWN, 2);
   private static final RunOrder HOSTED = RunOrder::mostInformativeFirst;
 

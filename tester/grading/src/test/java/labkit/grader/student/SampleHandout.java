@@ -46,7 +46,7 @@ final class SampleHandout {
 
   static Function<RunKey, ReplayLine> replays() throws IOException {
     return new HandoutCourse(
-            PLAN, TestList.read(ProjectLayout.CURRENT), new PublishedTests(List.of(), Map.of(), 0))
+            Path.of("plan.json"), PLAN, TestList.read(ProjectLayout.CURRENT), new PublishedTests(List.of(), Map.of(), Map.of()))
         .replayLines(
             new HandoutGrader.Request(
                 ProjectLayout.CURRENT,

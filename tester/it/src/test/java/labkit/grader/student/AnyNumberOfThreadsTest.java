@@ -169,7 +169,7 @@ class AnyNumberOfThreadsTest {
       Map<String, byte[]> files = Map.of("rsm/Rsm.java", new byte[0]);
       Submission ada =
           new Submission("ada", "ada", out, new TreeMap<>(files), List.of(), List.of());
-      PartSelection all = PartSelection.of(plan, Pattern.compile(""));
+      PartSelection all = PartSelection.of(plan, plan.parts());
       LikeliestFirst order =
           new LikeliestFirst(plan.parts(), all, GradingHistory.EMPTY, true, _ -> true);
       List<RunCache.Subject> subjects =
