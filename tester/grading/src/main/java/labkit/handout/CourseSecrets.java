@@ -20,7 +20,6 @@ import labkit.files.SourceText;
 import labkit.handout.leaks.LeakGate;
 import labkit.handout.leaks.Secret;
 import labkit.handout.leaks.SecretTexts;
-import labkit.handout.leaks.SecretTexts.PublicTexts;
 import labkit.packaging.Archive;
 import labkit.solution.KitFiles;
 import labkit.solution.Verifier;
@@ -34,6 +33,7 @@ import org.apache.commons.lang3.StringUtils;
 final class CourseSecrets {
 
   private static final Pattern STARTER_CODE = Pattern.compile("Your (code|data) here");
+  private static final String REST_OF_DECLARATION = "\\s*\\([^)]*\\)\\s*(throws\\s|\\{)";
   private static final Pattern KEY = Pattern.compile("\\p{XDigit}{64}");
 
   private final ProjectLayout project;
@@ -86,7 +86,6 @@ final class CourseSecrets {
     SourceFiles.javaIn(project.mainSources()).stream()
         .filter(KitFiles::isContract)
         .forEach(file -> starterCode.add(text(project.mainSources().resolve(file))));
-    PublicTexts known = new PublicTexts(starterCode);
 
     List<Path> roots = new ArrayList<>(List.of(project.mainSources()));
     roots.addAll(FileTree.entries(project.separateSolutions()));
@@ -96,6 +95,7 @@ final class CourseSecrets {
         roots.add(Path.of(folder));
       }
     }
+    Map<Secret, String> hidden = new LinkedHashMap<>();
     for (Path root : roots) {
       for (Path file : SourceFiles.javaIn(root)) {
         if (!KitFiles.isKitCopy(file)) {
@@ -103,11 +103,12 @@ final class CourseSecrets {
               new Secret(
                   "your solution's " + root.resolve(file),
                   "add a \"Your code here\" comment if it is starter code");
-          texts.add(secret, text(root.resolve(file)), known);
+          hidden.put(secret, text(root.resolve(file)));
           bySourceFile.putIfAbsent(nameOf(file), new Secret(secret.name() + ", compiled", ""));
         }
       }
     }
+    texts.addAll(hidden, starterCode);
   }
 
   private void addTests() throws IOException {
@@ -130,26 +131,23 @@ final class CourseSecrets {
         published.put(file, text);
       }
     }
-    Map<Path, String> originals = new HashMap<>(published);
-    Map<Path, Set<String>> methodsByFile = RedactedTest.byFile(course.withheldTests(), project);
-    for (Map.Entry<Path, Set<String>> each : methodsByFile.entrySet()) {
-      String original = originals.get(each.getKey());
-      for (String test : each.getValue()) {
+    for (Map.Entry<Path, Set<String>> each :
+        RedactedTest.byFile(course.withheldTests(), project).entrySet()) {
+      Set<String> tests = each.getValue();
+      String original = published.get(each.getKey());
+      if (original != null) {
+        RedactedTest redacted = RedactedTest.of(original, tests);
+        published.put(each.getKey(), redacted.source());
+        String name = "the withheld " + String.join(" or ", tests);
+        hidden.put(new Secret(name, ""), redacted.removedText());
+      }
+      for (String test : tests) {
         Secret secret = new Secret("the withheld " + test, "");
         byTestMethod.put(test, secret);
-        phrases.put(Pattern.compile(Pattern.quote(test) + "\\s*\\([^)]*\\)\\s*(throws\\s|\\{)"), secret);
-        if (original != null) {
-          hidden.put(secret, RedactedTest.of(original, Set.of(test)).removedText());
-        }
-      }
-      if (original != null) {
-        published.put(each.getKey(), RedactedTest.of(original, each.getValue()).source());
+        phrases.put(Pattern.compile(Pattern.quote(test) + REST_OF_DECLARATION), secret);
       }
     }
-    if (!hidden.isEmpty()) {
-      PublicTexts known = new PublicTexts(List.copyOf(published.values()));
-      hidden.forEach((secret, text) -> texts.add(secret, text, known));
-    }
+    texts.addAll(hidden, published.values());
   }
 
   private void addScripts(Set<Path> privateScripts) throws IOException {
@@ -162,8 +160,7 @@ final class CourseSecrets {
         published.add(text(file));
       }
     }
-    PublicTexts known = new PublicTexts(published);
-    hidden.forEach((secret, text) -> texts.add(secret, text, known));
+    texts.addAll(hidden, published);
   }
 
   private void addKeys(List<Path> plans) {

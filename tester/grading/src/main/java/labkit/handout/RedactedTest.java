@@ -72,10 +72,12 @@ record RedactedTest(String source, Set<String> removed, String removedText) {
     for (int before = 0; before < removed.size(); ) {
       before = removed.size();
       for (Method method : methods) {
-        String rest =
-            blank(source, methods, name -> removed.contains(name) || name.equals(method.name));
-        if (method.isPrivate && !SourceUses.namesIn(rest).contains(method.name)) {
-          removed.add(method.name);
+        if (method.isPrivate && !removed.contains(method.name)) {
+          String rest =
+              blank(source, methods, name -> removed.contains(name) || name.equals(method.name));
+          if (!SourceUses.namesIn(rest).contains(method.name)) {
+            removed.add(method.name);
+          }
         }
       }
     }

@@ -58,7 +58,7 @@ class RandomPublishingTest {
   private Map<String, String> files = Map.of();
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+  @ValueSource(ints = {1, 2, 3, 4})
   void noUpdateLeaksOrUndoesAnything(int seed) throws IOException {
     random = new Random(seed * 0x9E3779B97F4A7C15L);
     StaffMember professor = StaffMember.founder(root, "professor");
@@ -82,7 +82,7 @@ class RandomPublishingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26})
+  @ValueSource(ints = {5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26})
   @MoreOf("noUpdateLeaksOrUndoesAnything")
   void norInLongerSemesters(int seed) throws IOException {
     noUpdateLeaksOrUndoesAnything(seed);

@@ -2,6 +2,7 @@ package labkit.handout.leaks;
 
 import java.util.BitSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -30,9 +31,10 @@ public final class SecretTexts {
   private static final int ENOUGH_SHINGLES = 100;
 
   private static final Pattern COMMENT_OR_IMPORT =
-      Pattern.compile("//.*|/\\*(?s:.*?)\\*/|(?m:^import .*)");
+      Pattern.compile("//.*+|/\\*(?s:.*?)\\*/|\nimport .*+");
 
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+  private static final long NO_WORDS = 0;
   private static final int FILTER_BITS = 24;
 
   private final Map<Long, Secret> byAllWords = new HashMap<>();
@@ -41,37 +43,37 @@ public final class SecretTexts {
   /** Rules out most of a handout's millions of shingles without a lookup. */
   private final BitSet filter = new BitSet(1 << FILTER_BITS);
 
-  /** A secret with or without its comments, and how many of its shingles make a copy. */
+  /** A secret with or without its comments: the hash of all its words, and its shingles. */
+  private record Words(Secret secret, long whole, Set<Long> shingles) {}
+
+  /** The same once it has been indexed, with the number of its shingles that make a copy. */
   private record Version(Secret secret, int threshold) {}
 
-  /** What students get anyway, and so says nothing about a leak. */
-  public static final class PublicTexts {
-    private final Set<Long> shingles = new HashSet<>();
-    private final Set<Long> allWords = new HashSet<>();
-
-    public PublicTexts(List<String> texts) {
-      for (String text : texts) {
-        for (String version : versionsOf(text)) {
-          allWords.add(hashWords(version, shingles::add));
-        }
-      }
+  /** Adds secrets, except for whatever they share with texts that students get anyway. */
+  public void addAll(Map<Secret, String> secrets, Collection<String> publicTexts) {
+    if (secrets.isEmpty()) {
+      return;
     }
-  }
-
-  public void add(Secret secret, String text, PublicTexts known) {
-    for (String version : versionsOf(text)) {
-      Set<Long> shingles = new HashSet<>();
-      long allWords = hashWords(version, shingles::add);
-      if (allWords != 0 && !known.allWords.contains(allWords)) {
-        byAllWords.putIfAbsent(allWords, secret);
+    List<Words> all = new ArrayList<>();
+    secrets.forEach((secret, text) -> {
+      for (String version : List.of(text, COMMENT_OR_IMPORT.matcher(text).replaceAll(" "))) {
+        Set<Long> shingles = new HashSet<>();
+        all.add(new Words(secret, hashWords(version, shingles::add), shingles));
+        shingles.forEach(shingle -> filter.set(filterIndex(shingle)));
       }
-      shingles.removeIf(known.shingles::contains);
-      if (shingles.size() >= MIN_SHINGLES) {
-        Version added = new Version(secret, Math.min(shingles.size() / 2, ENOUGH_SHINGLES));
-        for (long shingle : shingles) {
-          byShingle.computeIfAbsent(shingle, _ -> new ArrayList<>()).add(added);
-          filter.set(filterIndex(shingle));
-        }
+    });
+    Set<Long> publicShingles = new HashSet<>();
+    Set<Long> publicWholes = new HashSet<>(Set.of(NO_WORDS));
+    publicTexts.forEach(text -> publicWholes.add(collectMatches(text, publicShingles)));
+    for (Words words : all) {
+      if (!publicWholes.contains(words.whole)) {
+        byAllWords.putIfAbsent(words.whole, words.secret);
+      }
+      words.shingles.removeIf(publicShingles::contains);
+      if (words.shingles.size() >= MIN_SHINGLES) {
+        Version version =
+            new Version(words.secret, Math.min(words.shingles.size() / 2, ENOUGH_SHINGLES));
+        words.shingles.forEach(it -> byShingle.computeIfAbsent(it, _ -> new ArrayList<>()).add(version));
       }
     }
   }
@@ -79,14 +81,7 @@ public final class SecretTexts {
   /** The secrets that this text copies, beginning with the closest match. */
   Set<Secret> findIn(String text) {
     Set<Long> matches = new HashSet<>();
-    long allWords =
-        hashWords(
-            text,
-            shingle -> {
-              if (filter.get(filterIndex(shingle))) {
-                matches.add(shingle);
-              }
-            });
+    long allWords = collectMatches(text, matches);
     Set<Secret> found = new LinkedHashSet<>();
     if (byAllWords.containsKey(allWords)) {
       found.add(byAllWords.get(allWords));
@@ -105,18 +100,25 @@ public final class SecretTexts {
     return found;
   }
 
-  private static List<String> versionsOf(String text) {
-    return List.of(text, COMMENT_OR_IMPORT.matcher(text).replaceAll(" "));
+  /** Collects the shingles that may be a secret's, and returns the hash of all the words. */
+  private long collectMatches(String text, Set<Long> matches) {
+    return hashWords(
+        text,
+        shingle -> {
+          if (filter.get(filterIndex(shingle))) {
+            matches.add(shingle);
+          }
+        });
   }
 
   private static int filterIndex(long shingle) {
     return (int) (shingle >>> (Long.SIZE - FILTER_BITS));
   }
 
-  /** Reports the hash of each shingle, and returns a hash of all the words, or 0 for none. */
+  /** Reports the hash of each shingle, and returns a hash of all the words. */
   private static long hashWords(String text, LongConsumer onShingle) {
     long[] recent = new long[WORDS_PER_SHINGLE];
-    long all = 0;
+    long all = NO_WORDS;
     long word = 0;
     int count = 0;
     for (int i = 0; i <= text.length(); i++) {
