@@ -25,6 +25,7 @@ import semester.TwoAssignmentsTest.Course;
 class GitPullTest {
 
   private static final String WITHHELD = "TestContractLostPlace4A";
+  private static final String LAB_4_CHANGES = "{\"withheld\": [\"%s\"], \"suspectLines\": false}";
   private static final String GIT_SETTINGS =
       "export GIT_CONFIG_GLOBAL=/dev/null GIT_AUTHOR_NAME=Ada GIT_AUTHOR_EMAIL=ada@example.org"
           + " GIT_COMMITTER_NAME=Ada GIT_COMMITTER_EMAIL=ada@example.org; ";
@@ -56,8 +57,7 @@ class GitPullTest {
   void noPullConflictsAndNoCommitHasASecret() throws Exception {
     run("git init --bare ../labs.git && git clone ../labs.git ../labs");
     course.writePlan("lab3", "", "{}", "TestInitialElection3A", "TestReElection3A");
-    course.writePlan(
-        "lab4", "", "{\"withheld\": [\"%s\"]}".formatted(WITHHELD), WITHHELD, "TestBasic4A");
+    course.writePlan("lab4", "", LAB_4_CHANGES.formatted(WITHHELD), WITHHELD, "TestBasic4A");
     Files.writeString(course.folder("grading/lab4/plan.json.key"), Canaries.KEY);
 
     long lab3Kb = publish("Lab 3", "PLAN=lab3");
@@ -77,20 +77,27 @@ class GitPullTest {
     commit();
 
     Instructor.edit(course.folder("src/test/java/rsm/RsmTest.java"), "RSM basic", "RSM, fixed");
+    FileTree.delete(course.folder("grading/lab4")); // as in a colleague's checkout
     long fixKb = publish("a fixed test", "");
     assertThat(run("git -C ../labs show --format= --name-only").lines())
-        .containsExactly("lib/tests.zip", "src/test/java/rsm/RsmTest.java");
+        .containsExactly("build/handout.json", "lib/tests.zip", "src/test/java/rsm/RsmTest.java");
     pull();
 
     assertThat(run("cd ../ada && make SIM=1 RUN='-run TestBasic4A' rsm1")).contains("RSM, fixed");
-    run("cd ../ada && make J=1 grade lab3");
+    assertThat(run("cd ../ada && make J=1 grade")).contains("1 of 1", "grades 1 test that you");
+    assertThat(run("cd ../ada && make J=1 RUN='-run 3' grade lab3"))
+        .contains("2 of 2", "run make RUN=\"-run 3\" grade")
+        .doesNotContain("that you do not have");
+    assertThat(student.resolve("README.md"))
+        .content()
+        .containsSubsequence("**Lab 4", "earlier labs", "**Lab 3", "-run TestBasic4A");
     assertThat(run("git -C ../ada status --porcelain")).isEmpty();
     assertThat(lab4Kb - lab3Kb).isLessThan(1000);
     assertThat(fixKb - lab4Kb).isLessThan(30);
     assertThat(Canaries.read().with("void " + WITHHELD).filesIn(unpackHistory())).isEmpty();
     assertThat(run("git -C ../labs.git log --format= --name-only"))
         .as("the course never gave away its Raft")
-        .doesNotContain("raft.jar");
+        .doesNotContainPattern("raft(-\\w+)?\\.jar");
   }
 
   @Test
@@ -102,7 +109,8 @@ class GitPullTest {
 
     assertThat(run("git -C ../labs show --format= --name-only"))
         .contains("lib/starter-code/raft/Raft.java.txt")
-        .doesNotContain("raft.jar", "src/main/java/raft/Raft.java");
+        .doesNotContain(".jar", "src/main/java/raft/Raft.java");
+    assertThat(course.folder("../labs/README.md")).content().contains("lib/starter-code/raft");
   }
 
   /** Returns the repository's size once it is packed, as on a hosting service. */

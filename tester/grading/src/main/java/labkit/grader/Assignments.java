@@ -231,6 +231,11 @@ public record Assignments(Path workingFolder) {
     return plan.resolveSibling(plan.getFileName() + ".key");
   }
 
+  /** Where {@code make handout} leaves the course's own Raft, if students get one with this plan. */
+  public static Path raftBeside(Path plan) {
+    return plan.resolveSibling(plan.getFileName() + ".raft.jar");
+  }
+
   /** Where a plan's results go unless the user says otherwise. */
   public static ResultsFolder resultsOf(Path plan) {
     String name = plan.getFileName().toString();

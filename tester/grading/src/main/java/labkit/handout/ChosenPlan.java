@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.TestList;
@@ -24,6 +25,12 @@ import labkit.handout.Course.PublishedPlan;
  * @param file empty if the checkout lacks it, so that it comes from the students' repository
  */
 record ChosenPlan(String name, Optional<Path> file, Plan plan) {
+
+  /** Whether the grader runs some tests on the course's version of a package. */
+  boolean supplies(String packageName) {
+    return plan.givenPackages().contains(packageName)
+        || (packageName.equals(HandoutRequest.RAFT) && plan.raftSetting() != RaftSetting.OWN);
+  }
 
   /** Returns empty for the default plan. */
   static Optional<ChosenPlan> find(

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,7 +27,7 @@ final class CoursePlans {
 
   private final ProjectLayout project;
   private final Assignments assignments;
-  private final Map<Path, Plan> known = new LinkedHashMap<>();
+  private final SequencedMap<Path, Plan> known = new LinkedHashMap<>();
 
   /** Reading the labs' tests takes a compiler, so nothing here does that unless there is a plan. */
   CoursePlans(ProjectLayout project, Assignments assignments) throws IOException {
@@ -81,6 +82,14 @@ final class CoursePlans {
           .forEach(test -> withheld.putIfAbsent(TestList.methodName(test), file));
     }
     return withheld;
+  }
+
+  /** The course's own Raft, if a handout has saved it beside this plan or else another. */
+  Optional<Path> savedRaft(Optional<Path> chosen) {
+    return Stream.concat(chosen.stream(), known.sequencedKeySet().reversed().stream())
+        .map(Assignments::raftBeside)
+        .filter(Files::exists)
+        .findFirst();
   }
 
   /** Whether the checkout has a plan that is this published one, under any name. */

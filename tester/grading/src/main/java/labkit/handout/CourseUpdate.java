@@ -43,6 +43,7 @@ final class CourseUpdate {
   private final Set<String> toCompile = new TreeSet<>();
   private final Assignment assignment;
   private final Course course;
+  private Optional<Path> savedRaft = Optional.empty();
 
   CourseUpdate(ProjectLayout project, CoursePlans plans, HandoutRequest request, Course published)
       throws IOException {
@@ -99,7 +100,12 @@ final class CourseUpdate {
     return chosen;
   }
 
-  /** The supplied packages that get a new jar. The others keep the published one. */
+  /** The jar to supply as Raft, if that is the course's own and comes from an earlier zip. */
+  Optional<Path> savedRaft() {
+    return savedRaft;
+  }
+
+  /** The supplied packages that need a new jar. */
   Set<String> packagesToCompile() {
     return toCompile;
   }
@@ -260,7 +266,13 @@ final class CourseUpdate {
     Map<String, Supply> supplied = new TreeMap<>(published.supplied());
     for (String name : names) {
       Supply old = supplied.get(name);
-      if (old == null || old.isReference() || request.replaces(name)) {
+      if (old == null && name.equals(HandoutRequest.RAFT) && !request.replaces(name)) {
+        savedRaft = plans.savedRaft(chosen.flatMap(ChosenPlan::file));
+        savedRaft.ifPresent(jar -> notes.add("students get the Raft in " + jar));
+      }
+      if (name.equals(HandoutRequest.RAFT) && savedRaft.isPresent()) {
+        supplied.put(name, new Supply(/* isReference= */ false, List.of()));
+      } else if (old == null || old.isReference() || request.replaces(name)) {
         toCompile.add(name);
         supplied.put(
             name, new Supply(!request.replaces(name), old == null ? List.of() : old.jars()));

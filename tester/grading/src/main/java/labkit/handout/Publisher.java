@@ -10,13 +10,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import static labkit.handout.HandoutRequest.RAFT;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import labkit.KitVersion;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
+import labkit.files.AtomicFile;
 import labkit.files.FileTree;
+import labkit.grader.Assignments;
 import labkit.handout.Course.Assignment;
 import labkit.handout.Course.PublishedPlan;
 import labkit.handout.Course.Supply;
@@ -40,6 +44,8 @@ record Publisher(
     Builder builder,
     Consumer<String> note) {
 
+  private static final String RAFT_JAR = RAFT + ".jar";
+
   /** Writes files. It makes no decision about secrets that the gate does not check. */
   interface Builder {
 
@@ -62,10 +68,12 @@ record Publisher(
     CourseUpdate update = new CourseUpdate(project, plans, request, Course.EMPTY);
     try (Scratch scratch = new Scratch(project.target())) {
       HandoutFolder handout = new HandoutFolder(scratch.resolve("out"), destination.name());
-      Built built = build(update, scratch.resolve("jars"), handout.folder());
+      Path jars = scratch.resolve("jars");
+      Built built = build(update, jars, handout.folder());
       requireNoLeak(built.gate, handout.folder());
       handout.seal(update.assignment().labs());
       destination.requireNoWork(); // someone may have saved a file in the meantime
+      saveRaft(update, jars);
       destination.replaceWith(handout);
     }
     update.notes().forEach(note);
@@ -107,6 +115,7 @@ record Publisher(
       }
       seen.addAll(revisionsHere(update, kit));
       repository.stage(handout, change);
+      saveRaft(update, jars);
     }
     notes.forEach(note);
     return update;
@@ -118,7 +127,8 @@ record Publisher(
   private void keepJars(CourseUpdate update, StudentRepository repository, Path jars)
       throws IOException {
     for (Map.Entry<String, Supply> each : update.course().supplied().entrySet()) {
-      if (!update.packagesToCompile().contains(each.getKey())) {
+      boolean isPublished = !each.getValue().jars().isEmpty();
+      if (isPublished && !update.packagesToCompile().contains(each.getKey())) {
         Path jar = new ProjectLayout(repository.folder()).givenJar(each.getKey());
         if (!Files.isRegularFile(jar)
             || !each.getValue().jars().contains(LeakGate.checksum(Files.readAllBytes(jar)))) {
@@ -134,6 +144,9 @@ record Publisher(
   private Built build(CourseUpdate update, Path jars, Path handout)
       throws IOException, SolutionRejectedException {
     builder.compile(update.packagesToCompile(), Files.createDirectories(jars));
+    if (update.savedRaft().isPresent()) {
+      Files.copy(update.savedRaft().get(), jars.resolve(RAFT_JAR));
+    }
     Map<String, Supply> supplied = new TreeMap<>();
     for (Map.Entry<String, Supply> each : update.course().supplied().entrySet()) {
       byte[] jar = Files.readAllBytes(jars.resolve(each.getKey() + ".jar"));
@@ -146,16 +159,40 @@ record Publisher(
         CourseSecrets.gateFor(project, course, request, plans.files(course), privateScripts));
   }
 
+  /** Makes the grader supply the Raft that students test with. */
+  private void saveRaft(CourseUpdate update, Path jars) throws IOException {
+    Supply supply = update.course().supplied().get(RAFT);
+    Optional<Path> saved =
+        update
+            .chosenPlan()
+            .filter(plan -> plan.supplies(RAFT))
+            .flatMap(ChosenPlan::file)
+            .map(Assignments::raftBeside);
+    if (supply == null || saved.isEmpty()) {
+      return;
+    }
+    Path jar = jars.resolve(RAFT_JAR);
+    if (supply.isReference()) {
+      Files.deleteIfExists(saved.get());
+    } else if (Files.notExists(saved.get()) || Files.mismatch(saved.get(), jar) >= 0) {
+      AtomicFile.write(saved.get(), out -> Files.copy(jar, out));
+      note.accept("the grader now supplies this Raft too, from " + saved.get());
+    }
+  }
+
   // ---- The gate
 
   private static void requireNoLeak(LeakGate gate, Path handout) throws IOException {
+    List<String> problems = new ArrayList<>();
     for (Path file : FileTree.files(handout)) {
-      Optional<Leak> leak = gate.inspect(Archive.entryName(handout, file), Files.readAllBytes(file));
-      if (leak.isPresent()) {
-        throw new UsageException(
-            "the handout's %s %s; keep that file out of the handout%s"
-                .formatted(leak.get().file(), leak.get().problem(), leak.get().alternative()));
-      }
+      gate.inspect(Archive.entryName(handout, file), Files.readAllBytes(file))
+          .map(leak ->
+              "the handout's %s %s; keep that file out of the handout%s"
+                  .formatted(leak.file(), leak.problem(), leak.alternative()))
+          .ifPresent(problems::add);
+    }
+    if (!problems.isEmpty()) {
+      throw new UsageException(String.join("\n", problems));
     }
   }
 

@@ -100,12 +100,7 @@ record SuppliedLabs(
   }
 
   private boolean isNamed(String packageName) {
-    return chosen
-        .map(ChosenPlan::plan)
-        .filter(plan ->
-            plan.givenPackages().contains(packageName)
-                || (packageName.equals(RAFT) && plan.raftSetting() != RaftSetting.OWN))
-        .isPresent();
+    return chosen.filter(plan -> plan.supplies(packageName)).isPresent();
   }
 
   private boolean isSubmitted(String packageName) throws IOException {

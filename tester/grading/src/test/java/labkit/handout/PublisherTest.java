@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import labkit.KitVersion;
 import labkit.files.FileTree;
+import labkit.grader.Assignments;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,6 +148,18 @@ class PublisherTest {
     professor.publish("PARTS=5");
 
     assertThatThrownBy(assistant::stage).hasMessageContaining("pull origin main");
+  }
+
+  @Test
+  void theGraderAndLaterHandoutsGetTheCoursesRaft() throws IOException {
+    assertThat(Assignments.raftBeside(professor.planFile("4")))
+        .hasSameBinaryContentAs(professor.labs().resolve("lib/raft.jar"));
+
+    git(root, "init", "next-year");
+    StaffMember nextYear = new StaffMember(professor.kit(), root.resolve("next-year"));
+    nextYear.stage("PARTS=5");
+    assertThat(nextYear.labs().resolve("lib/raft.jar"))
+        .hasSameBinaryContentAs(professor.labs().resolve("lib/raft.jar"));
   }
 
   @Test

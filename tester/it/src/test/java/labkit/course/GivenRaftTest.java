@@ -4,7 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
 import labkit.KitVersion;
+import labkit.ProjectLayout;
+import labkit.grader.Assignments;
+import labkit.grader.grades.SubmissionResult;
+import labkit.packaging.Archive;
+import labkit.solution.SolutionCompiler;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.sandbox.Sandbox;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +47,21 @@ class GivenRaftTest extends GradingTestBase {
     assertThat(result("ada").points()).hasValue(6);
     assertThat(Files.readString(out.resolve("ada/feedback/index.html")))
         .doesNotContain(folder.toString());
+
+    supplyTheSkeletonAsRaft();
+    run(folder.resolve("again"));
+    assertThat(SubmissionResult.read(folder.resolve("again/ada")))
+        .returns(Status.GRADED, SubmissionResult::status)
+        .returns(OptionalDouble.of(0), SubmissionResult::points);
+  }
+
+  /** What {@code make handout RAFT=} leaves for the grader. */
+  private void supplyTheSkeletonAsRaft() throws Exception {
+    Path classes = folder.resolve("classes");
+    SolutionCompiler.compilePackages(
+        ProjectLayout.CURRENT, Map.of("RAFT", "src/skeleton/java"), List.of("raft"), classes);
+    Path raft = classes.resolve("raft");
+    Archive.write(Assignments.raftBeside(folder.resolve("plan.json")), raft, raft);
   }
 
   private GradeCommand.Output check(String plan, Path submission) throws Exception {

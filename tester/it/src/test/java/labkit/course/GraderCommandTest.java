@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.KitVersion;
 import labkit.grader.GoldenEntries;
+import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,11 +121,19 @@ class GraderCommandTest {
     assertThat(output("plan", file.toString())).contains("--update").endsWith("status 2");
   }
 
-  @Test
-  void aPlanListsThePrecompiledPackages() throws Exception {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --labs 4 --given     | "raft"
+          --labs 5 --given=2,3 | "raft", "kvsrv"
+          --labs 5 --given 4   | "rsm", "kvraft"
+          """)
+  void aPlanListsThePrecompiledPackages(String options, String packages) throws Exception {
     Path file = folder.resolve("plan.json");
-    output("plan", file.toString(), "--labs", "4", "--given");
-    assertThat(Files.readString(file)).contains("\"given\": [\"raft\"]");
+    output(ArrayUtils.add(("plan " + options).split(" "), file.toString()));
+    assertThat(Files.readString(file)).contains("\"given\": [" + packages + "]");
   }
 
   /** Instructors need the id to name a submission in the plan. */

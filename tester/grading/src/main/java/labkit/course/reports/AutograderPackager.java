@@ -19,6 +19,7 @@ import labkit.ProjectLayout;
 import labkit.Resources;
 import labkit.files.FileTree;
 import labkit.files.GeneratedFolder;
+import labkit.grader.Assignments;
 import labkit.grader.GitIgnore;
 import labkit.grader.grades.GraderFiles;
 import labkit.packaging.Archive;
@@ -41,6 +42,8 @@ public final class AutograderPackager {
   private static final String KIT_FOLDER = "kit";
   private static final String PLAN_FILE = "plan.json";
   private static final String KEY_FILE = "plan.json.key";
+
+  private static final String RAFT_FILE = Assignments.raftBeside(Path.of(PLAN_FILE)).toString();
 
   private static final String QUESTION_FILE = "question.html";
 
@@ -134,6 +137,11 @@ public final class AutograderPackager {
         replaced.add(path);
       }
     }
+    Path raft = Assignments.raftBeside(planFile);
+    Path raftCopy = grader.resolve(RAFT_FILE);
+    if (replaced.contains(grader.resolve(PLAN_FILE)) && (Files.exists(raft) || Files.exists(raftCopy))) {
+      replaced.add(raftCopy);
+    }
     GraderFiles files = new GraderFiles(to);
     if (isReexport) {
       requireReplaceable(to, replaced, files);
@@ -157,6 +165,9 @@ public final class AutograderPackager {
       }
       writeKit(libraries, assignment, grader.resolve(KIT_FOLDER));
       Files.copy(planFile, grader.resolve(PLAN_FILE), REPLACE_EXISTING);
+      if (Files.exists(raft)) {
+        Files.copy(raft, raftCopy, REPLACE_EXISTING);
+      }
       Path keyCopy = Files.copy(keyFile, grader.resolve(KEY_FILE), REPLACE_EXISTING);
       Files.setPosixFilePermissions(keyCopy, PosixFilePermissions.fromString("rw-------"));
     } finally {

@@ -59,6 +59,9 @@ public record KitClasses(
   /** The subfolder that holds the skeletons, in a handout only. */
   public static final String STARTER_CODE = "starter-code";
 
+  /** Takes the place of Raft's sources among the supplied files, if the course has its own. */
+  private static final String SUPPLIED_RAFT = "raft/compiled.jar";
+
   public KitClasses {
     requireUsableOnClassPath(project.root());
   }
@@ -115,6 +118,24 @@ public record KitClasses(
             home, into -> Files.writeString(into.resolve(Adaptations.RESOURCE), text)));
     KitSnapshot adapted = snapshot.with(List.of(home.resolve(Adaptations.RESOURCE)));
     return new KitClasses(project, hash, reference, folder, Optional.of(home), adapted);
+  }
+
+  /** The same kit, which supplies the Raft in this jar instead of its own if the jar exists. */
+  public KitClasses supplyingRaft(Path jar) throws IOException {
+    if (Files.notExists(jar)) {
+      return this;
+    }
+    byte[] bytes = Files.readAllBytes(jar);
+    SortedMap<String, byte[]> files = reference.files();
+    FileNames.filesUnder("raft", files).clear();
+    files.put(SUPPLIED_RAFT, bytes);
+    return new KitClasses(
+        project,
+        new ShortHash().add(hash).add(bytes).toString(),
+        new Submission("", "", jar, files, List.of(), List.of()),
+        folder,
+        adaptationsFolder,
+        snapshot);
   }
 
   private static Submission readKitSources(ProjectLayout project, Path sources) throws IOException {
@@ -207,13 +228,15 @@ public record KitClasses(
     return lab.packages().stream().allMatch(name -> Files.isDirectory(classes.resolve(name)));
   }
 
-  /** A handout's jars for the labs' packages that these sources lack. */
-  List<Path> givenJars(Path sources, List<Lab> labs) {
-    return Lab.packagesOf(labs).stream()
-        .filter(name -> !Files.isDirectory(sources.resolve(name)))
-        .map(project::givenJar)
-        .filter(Files::exists)
-        .toList();
+  /** The jars of the labs' packages that a submission gets compiled, once it is in this folder. */
+  List<Path> givenJars(Submission submission, Path sources, List<Lab> labs) {
+    Stream<Path> ofHandout =
+        Lab.packagesOf(labs).stream()
+            .filter(name -> !Files.isDirectory(sources.resolve(name)))
+            .map(project::givenJar);
+    Stream<Path> ofCourse =
+        Stream.of(sources.resolve(SUPPLIED_RAFT)).filter(_ -> submission.isSupplied("raft"));
+    return Stream.concat(ofHandout, ofCourse).filter(Files::exists).toList();
   }
 
   public static Path classesFolder(Path submissionFolder, RaftImplementation raft) {

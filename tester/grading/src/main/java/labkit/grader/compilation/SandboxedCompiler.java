@@ -65,7 +65,7 @@ public final class SandboxedCompiler {
    * Compiles the Java files in a folder, and on success replaces the contents of the classes
    * folder. Returns the compiler's errors or another failure message; empty on success.
    *
-   * @param givenJars only a handout has any; their classes are added to the compiled ones
+   * @param givenJars their classes are added to the compiled ones
    */
   public Optional<String> compile(
       Path sources, Path classes, Set<String> excludedPackages, List<Path> givenJars)
