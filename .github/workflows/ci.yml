@@ -9,8 +9,6 @@ on:
     - cron: '20 4 * * 1'
 permissions:
   contents: read
-env:
-  MVN: sh mvnw # the runners have an older Maven
 jobs:
   ci:
     strategy:

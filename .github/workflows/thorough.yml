@@ -6,8 +6,6 @@ on:
     - cron: '20 2 * * 6'
 permissions:
   contents: read
-env:
-  MVN: sh mvnw # the runners have an older Maven
 jobs:
   shard:
     strategy:

@@ -19,7 +19,8 @@
 
   <repositories>
     <repository>
-      <!-- The kit's API and any precompiled packages, for an editor that ignores .mvn/maven.config. -->
+      <!-- The kit's API and any precompiled packages. The option in .mvn/maven.config finds them even if a mirror
+           replaces every repository, but some editors ignore that file. -->
       <id>handout</id>
       <url>file:${project.basedir}/build/repository</url>
       <releases>

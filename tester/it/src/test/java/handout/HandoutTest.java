@@ -163,7 +163,7 @@ class HandoutTest {
         .devcontainer/devcontainer.json
         .run/attach-to-make.run.xml
         .vscode/launch.json .vscode/settings.json .vscode/tasks.json
-        build/allowed build/jdk build/jvm.args build/kit-files build/lab-tests build/labs
+        build/allowed build/jdk build/jvm.args build/kit-files build/lab-tests build/labs build/maven
         build/repository/raftlab/api/api.jar build/repository/raftlab/api/api.pom
         build/plan.json build/sim.args build/usage
         docs/lab3.md docs/lab4.md docs/authors/models.md docs/authors/simulated-test.md

@@ -71,13 +71,7 @@ final class PomLibraries {
   private static void runMaven(Path list, Path log) throws IOException {
     List<String> command =
         new ArrayList<>(
-            File.separatorChar != '/'
-                ? List.of("mvn.cmd")
-                : List.of(
-                    "sh",
-                    "-c",
-                    "command -v mvn >/dev/null && exec mvn \"$@\"; exec sh mvnw \"$@\"",
-                    "maven"));
+            File.separatorChar != '/' ? List.of("mvn.cmd") : List.of("sh", "build/maven"));
     command.addAll(
         List.of(
             "-B",
