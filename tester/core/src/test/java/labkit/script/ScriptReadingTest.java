@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
+import labkit.ProjectLayout;
 import labkit.script.Action.Elect;
 import labkit.script.Action.Partition;
 import labkit.script.Action.Submit;
@@ -286,5 +287,18 @@ class ScriptReadingTest {
       assertThat(parse(settings + syntax.example()).lines().getLast().action())
           .isEqualTo(syntax.exampleAction());
     }
+  }
+
+  @Test
+  void aBareNameFindsAScriptDirectlyInTheScriptsFolder() throws IOException, ScriptException {
+    ProjectLayout project = new ProjectLayout(folder);
+    Files.createDirectories(project.scripts().resolve("raft"));
+    Files.writeString(project.scripts().resolve("mine.play"), "heal");
+    assertThat(ScriptFile.find(project, Path.of("mine"), "raft"))
+        .containsExactly(new ScriptFile("mine.play", "heal"));
+
+    Files.writeString(project.scripts().resolve("raft/mine.play"), "wait 1");
+    assertThat(ScriptFile.find(project, Path.of("mine"), "raft"))
+        .containsExactly(new ScriptFile("mine.play", "wait 1"));
   }
 }
