@@ -73,7 +73,8 @@ final class StatusLine implements AutoCloseable {
     String state = summary.get();
     if (!state.isEmpty()) {
       long seconds = AwakeClock.SYSTEM.now().minus(start).toSeconds();
-      String doing = activities.stream().map(Supplier::get).collect(Collectors.joining(", "));
+      String doing =
+          activities.stream().map(Supplier::get).distinct().collect(Collectors.joining(", "));
       String text = "%d s, %s%s".formatted(seconds, state, doing.isEmpty() ? "" : ": " + doing);
       line.show(StringUtils.abbreviate(text, MAX_LENGTH));
     }

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import labkit.ProjectLayout;
 import labkit.engine.MemoryBudget;
@@ -234,6 +235,22 @@ class LiveReportTest {
     }
 
     assertThat(terminal.toString(UTF_8)).endsWith(" \r");
+  }
+
+  @Test
+  void theStatusLineNamesATestOnceWhileSeveralOfItsSeedsRun() {
+    Supplier<Boolean> redrawn =
+        () -> {
+          status.start();
+          await().until(() -> terminal.toString(UTF_8).contains("TestA"));
+          return true;
+        };
+    try (status) {
+      status.begin("40% done");
+      status.whileDoing(() -> "TestA", () -> status.whileDoing(() -> "TestA", redrawn));
+    }
+
+    assertThat(terminal.toString(UTF_8)).doesNotContain("TestA, TestA");
   }
 
   private static LikeliestFirst orderAfter(Failed... lastFailures) {
