@@ -59,11 +59,10 @@ class EditorsTest {
         .anyMatch(line -> line.contains(".html"));
   }
 
-  /** Uses an installed Maven if there is one, which spares the wrapper its download. */
   private static HandoutCopy.Output maven(String arguments) {
     // Some mirrors refuse the request for Central's list of prefixes, which Maven then warns about.
     String options = "-B -ntp -Daether.remoteRepositoryFilter.prefixes=false ";
-    return HANDOUT.run("\"$(command -v mvn || echo ./mvnw)\" " + options + arguments);
+    return HANDOUT.run("sh build/maven " + options + arguments);
   }
 
   @Test
@@ -78,6 +77,16 @@ class EditorsTest {
             "Tests run: 3, Failures: 0, Errors: 0, Skipped: 0")
         .containsPattern("TestExploreCalls4A +\\d+")
         .doesNotContain("WARNING");
+    assertThat(output.status()).isZero();
+  }
+
+  @Test
+  void mavenSkipsAnExplorationUnlessItIsSelectedByName() {
+    HandoutCopy.Output output = maven("test -Dtest=rsm.ScriptTest");
+
+    assertThat(output.text())
+        .contains("--- PASS: TestScriptLostOffice4A", "--- SKIP: TestExploreCalls4A", "Skipped: 4")
+        .doesNotContainPattern("TestExplore\\w+ +\\d+");
     assertThat(output.status()).isZero();
   }
 

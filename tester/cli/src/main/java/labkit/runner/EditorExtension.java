@@ -64,13 +64,15 @@ public final class EditorExtension implements BeforeAllCallback, InvocationInter
   /** A test, and the lab whose make target runs it. */
   private record Located(Lab lab, TestMethod test) {
 
+    boolean isExploration() {
+      return Lab.isScriptClass(lab.testClass()) && TestName.of(test.name()).isExploration();
+    }
+
     Flags flags() {
       List<String> arguments = new ArrayList<>(List.of(lab.testClass(), "-target", lab.name()));
-      boolean isExploration =
-          Lab.isScriptClass(lab.testClass()) && TestName.of(test.name()).isExploration();
-      arguments.add(isExploration ? "-explore" : "-sim");
+      arguments.add(isExploration() ? "-explore" : "-sim");
       // An exploration chooses its own seeds and faults.
-      return Flags.parse(isExploration ? Map.of() : variables(), arguments, Launch.DIRECT);
+      return Flags.parse(isExploration() ? Map.of() : variables(), arguments, Launch.DIRECT);
     }
   }
 
@@ -100,7 +102,19 @@ public final class EditorExtension implements BeforeAllCallback, InvocationInter
       return;
     }
     invocation.skip();
-    simulate(simulated.get());
+    if (simulated.get().isExploration()
+        && JUnitSelection.includesAllOf(context.getRequiredTestClass())) {
+      skipExploration(simulated.get());
+    } else {
+      simulate(simulated.get());
+    }
+  }
+
+  /** Running a whole class or project should be quick, and an exploration can take minutes. */
+  private static void skipExploration(Located located) {
+    String reason = "select it by name, or run make explore " + located.lab.name();
+    System.out.printf("--- SKIP: %s (%s)%n", located.test.name(), reason);
+    throw new TestAbortedException("an exploration is slow; " + reason);
   }
 
   @Override

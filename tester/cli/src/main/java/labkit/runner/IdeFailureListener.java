@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.TestName;
 import labkit.UsageException;
 import labkit.events.RecordedRun;
 import labkit.events.Report;
@@ -15,8 +16,10 @@ import labkit.execution.FailureText;
 import labkit.execution.RunEvidence;
 import labkit.execution.TestFinder;
 import labkit.explain.FailureArtifacts;
+import labkit.simulator.Simulation;
 import labkit.timeline.RunSummary;
 import labkit.verdict.WantedFiles;
+import org.apache.commons.lang3.ArrayUtils;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -44,6 +47,10 @@ public final class IdeFailureListener implements TestExecutionListener {
 
   @Override
   public void executionFinished(TestIdentifier identifier, TestExecutionResult result) {
+    if (result.getStatus() == TestExecutionResult.Status.ABORTED
+        && identifier.getSource().orElse(null) instanceof MethodSource method) {
+      suggestSimulating(method);
+    }
     if (!identifier.isTest()
         || result.getStatus() != TestExecutionResult.Status.FAILED
         || result.getThrowable().orElse(null) instanceof EditorExtension.ReportedFailure) {
@@ -80,13 +87,25 @@ public final class IdeFailureListener implements TestExecutionListener {
         .forEach(System.out::println);
   }
 
+  /** A script test skips itself in real time. */
+  private static void suggestSimulating(MethodSource method) {
+    String test = method.getMethodName();
+    if (TestName.of(test).isScript() && !Simulation.isAvailable()) {
+      commandsFor(method.getJavaClass(), "-sim")
+          .map(commands ->
+              "%s runs only in simulation: %s".formatted(test, commands.replay(test, 1)))
+          .ifPresent(System.out::println);
+    }
+  }
+
   /** The commands of the first lab that runs this class's tests; empty if none does. */
-  static Optional<SuggestedCommands> commandsFor(Class<?> testClass) {
+  static Optional<SuggestedCommands> commandsFor(Class<?> testClass, String... flags) {
     try {
       return Lab.all(ProjectLayout.CURRENT).stream()
           .filter(lab -> includes(lab, testClass))
           .findFirst()
-          .map(lab -> new SuggestedCommands(Flags.parse(lab.testClass(), "-target", lab.name())));
+          .map(lab -> ArrayUtils.addAll(flags, lab.testClass(), "-target", lab.name()))
+          .map(arguments -> new SuggestedCommands(Flags.parse(arguments)));
     } catch (IOException | UsageException _) {
       return Optional.empty(); // this folder has no list of labs
     }
