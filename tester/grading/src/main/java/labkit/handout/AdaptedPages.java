@@ -194,7 +194,7 @@ record AdaptedPages(Plan plan, Set<String> withheld, Predicate<String> isPublish
 
   private String pointsTable(List<LabPart> parts) {
     if (parts.isEmpty()) {
-      return "Your course awards no points for this lab.";
+      return "This assignment awards no points for this lab.";
     }
     List<PlannedTest> all = parts.stream().flatMap(part -> part.tests().stream()).toList();
     boolean lacksTests = !all.stream().map(PlannedTest::name).allMatch(isPublished);

@@ -133,10 +133,13 @@ public final class HandoutCommand {
     } else if (plan.isPresent()) {
       System.out.println("The handout follows " + plan.get().name() + ", as it was published.");
     } else if (builder.canGrade()) {
+      List<String> graded = update.assignment().graded();
+      Set<String> earlier = Lab.precompiledPackages(Course.targetsOf(graded, project));
+      earlier.retainAll(update.course().supplied().keySet());
       System.out.printf(
           "Students' make grade uses the plan that `build/grade plan --labs %s%s` writes; PLAN= gives them yours.%n",
-          String.join(",", update.assignment().graded()),
-          update.course().supplied().isEmpty() ? "" : " --given");
+          String.join(",", graded),
+          earlier.isEmpty() ? "" : " --given");
     }
   }
 
@@ -146,17 +149,16 @@ public final class HandoutCommand {
     for (String name : course.supplied().keySet()) {
       supplied.add(Lab.numberOwning(name, Lab.all(project)));
     }
-    return "Students write %s, and get %s compiled; %s withheld."
+    int withheld = course.withheldTests().size();
+    return "Students write %s, and get %s compiled.%s"
         .formatted(
             listLabs(course.labNumbers()),
-            listLabs(supplied),
-            Plurals.of(course.withheldTests().size(), "test is", "tests are"));
+            supplied.isEmpty() ? "no lab" : listLabs(supplied),
+            withheld == 0 ? "" : " The course withholds %s.".formatted(Plurals.of(withheld, "test", "tests")));
   }
 
   private static String listLabs(Set<String> labs) {
-    return labs.isEmpty()
-        ? "nothing"
-        : Plurals.list(labs.stream().map(LabTexts::displayName).toList());
+    return Plurals.list(labs.stream().map(LabTexts::displayName).toList());
   }
 
   private static String describe(@Nullable IOException problem) {

@@ -82,9 +82,7 @@ record Publisher(
 
   CourseUpdate update(StudentRepository repository) throws IOException, SolutionRejectedException {
     Remotes remotes =
-        Remotes.ask(
-            repository.git(),
-            name -> note.accept("cannot reach %s, so this clone may be behind it".formatted(name)));
+        Remotes.ask(repository.git(), note);
     remotes.requireNothingNewer();
     CourseRecord published = repository.readRecord(project, plans, request);
     SeenRevisions seen = new SeenRevisions(plans.assignments());
@@ -222,11 +220,11 @@ record Publisher(
             && Objects.equals(state.commit(), last.state().commit())
             && repository.hasEverHad(state.hash());
     if (hasGoneBack) {
-      missing = missing.or(() -> Optional.of("the latest changes to the kit"));
+      missing = missing.or(() -> Optional.of("the latest change to the kit"));
     }
     if (missing.isPresent() && !request.isOverriding(HandoutRequest.KIT)) {
       throw new UsageException(
-          "REPO: this checkout lacks %s, which students already have; get that from %s, or add OVERRIDE=kit to replace it"
+          "REPO: this checkout lacks %s, which students already have; get it from %s, or add OVERRIDE=kit to replace it"
               .formatted(missing.get(), repository.lastPublisher()));
     }
     // The same files need no new record, unless they have been committed since.

@@ -181,11 +181,13 @@ record RecordMigration(Git git, ProjectLayout project, CoursePlans plans, Handou
     boolean hasCountedAny = !git.text("rev-list", "-1", "HEAD", "--", WITHHELD_COUNT).isEmpty();
     for (Lab lab : Lab.all(project)) {
       for (Found test : TestList.read(project).found(lab.name())) {
-        Path file = students.testSource(StringUtils.substringBefore(test.declaredIn(), '$'));
-        if (Files.exists(file)) {
-          String source = SourceText.of(file).text();
-          if (!source.contains(test.method().name() + "(")
-              && (hasCountedAny || source.contains(RedactedTest.PLACEHOLDER))) {
+        String type = StringUtils.substringBefore(test.declaredIn(), '$');
+        if (Files.exists(students.testSource(type))) {
+          String declaration = test.method().name() + "(";
+          String theirs = SourceText.of(students.testSource(type)).text();
+          if (SourceText.of(project.testSource(type)).text().contains(declaration)
+              && !theirs.contains(declaration)
+              && (hasCountedAny || theirs.contains(RedactedTest.PLACEHOLDER))) {
             withheld.add(test.method().name());
           }
         }

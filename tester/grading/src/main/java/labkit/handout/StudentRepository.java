@@ -138,7 +138,7 @@ final class StudentRepository implements AutoCloseable {
 
   private String publisherOf(String selection) throws IOException {
     return git
-        .lines("log", selection, "--format=%an (commit %h, %as)", "--", CourseRecord.PATH)
+        .lines("log", selection, "--format=%an, who published it on %as", "--", CourseRecord.PATH)
         .stream()
         .findFirst()
         .map(OneLine::of)

@@ -98,7 +98,7 @@ public final class KitCheckout {
     }
     return had.containsAll(published.edits)
         ? Optional.empty()
-        : Optional.of("changes to the kit that had not been committed");
+        : Optional.of("an uncommitted change to the kit");
   }
 
   /** Whether the history has the same changes as the commit's, in other commits. */

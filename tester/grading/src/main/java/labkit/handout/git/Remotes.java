@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import labkit.UsageException;
@@ -25,6 +27,7 @@ import org.apache.commons.lang3.StringUtils;
 public final class Remotes {
 
   private static final String BRANCHES = "refs/heads/";
+  private static final int QUIET_SECONDS = 5;
 
   private final Git git;
   private final List<Remote> remotes;
@@ -44,13 +47,18 @@ public final class Remotes {
   }
 
   /** A remote that cannot be reached is assumed to have nothing. */
-  public static Remotes ask(Git git, Consumer<String> onUnreachable) throws IOException {
+  public static Remotes ask(Git git, Consumer<String> note) throws IOException {
     List<Remote> remotes = new ArrayList<>();
     for (String name : git.lines("remote")) {
       for (String url : git.lines("remote", "get-url", "--push", "--all", "--", name)) {
+        CompletableFuture<Void> reminder =
+            CompletableFuture.runAsync(
+                () -> System.err.println("Waiting for %s to say what it has...".formatted(name)),
+                CompletableFuture.delayedExecutor(QUIET_SECONDS, TimeUnit.SECONDS));
         Optional<String> listing = git.tryText("ls-remote", "--", url);
+        reminder.cancel(/* mayInterruptIfRunning= */ false);
         if (listing.isEmpty()) {
-          onUnreachable.accept(name);
+          note.accept("cannot reach %s, so this clone may be behind it".formatted(name));
         }
         Map<String, String> refs = new HashMap<>();
         for (String line : listing.orElse("").lines().toList()) {
