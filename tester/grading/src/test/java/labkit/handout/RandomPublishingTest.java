@@ -65,26 +65,29 @@ class RandomPublishingTest {
     StaffMember assistant = StaffMember.join(root, "assistant");
     git(root, "init", "--bare", "--template=", "backup.git");
     git(professor.labs(), "remote", "add", "backup", root.resolve("backup.git").toString());
+    if (random.nextInt(4) > 0) {
+      editPlan(professor, "4", 0);
+    }
 
     for (int step = 0; step < STEPS; step++) {
-      boolean isProfessor = random.nextBoolean();
+      boolean isProfessor = files.isEmpty() || random.nextBoolean();
       story.add(isProfessor ? "-- professor" : "-- assistant");
       StaffMember who = isProfessor ? professor : assistant;
-      switch (random.nextInt(10)) {
-        case 0, 1 -> editPlan(isProfessor || random.nextBoolean() ? who : professor, step);
-        case 2 -> editKit(who, step);
-        case 3 -> trySolution(professor);
-        case 4 -> catchUp(who, isProfessor ? assistant : professor);
+      switch (random.nextInt(8)) {
+        case 0 -> editPlan(who, pick(LABS), step);
+        case 1 -> editKit(who, step);
+        case 2 -> trySolution(professor);
+        case 3 -> catchUp(who, isProfessor ? assistant : professor);
         default -> publish(who, step);
       }
     }
-    assertThat(story).as("the run must not be vacuous").contains("pushed");
+    assertThat(story).as("the run must not be vacuous").filteredOn("pushed"::equals).hasSizeGreaterThan(2);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26})
   @MoreOf("noUpdateLeaksOrUndoesAnything")
-  void norInLongerSemesters(int seed) throws IOException {
+  void norWithMoreSeeds(int seed) throws IOException {
     noUpdateLeaksOrUndoesAnything(seed);
   }
 
@@ -95,8 +98,7 @@ class RandomPublishingTest {
   // ---- What people do
 
   /** A plan's name lists its edits, so a plan undoes another unless its name extends the other's. */
-  private void editPlan(StaffMember who, int step) throws IOException {
-    String lab = pick(List.of("3", "4", "4", "4", "5"));
+  private void editPlan(StaffMember who, String lab, int step) throws IOException {
     Path file = who.planFile(lab);
     String name = Files.exists(file) ? Files.readString(file).split("\"", -1)[3] : "plan";
     List<String> given =
