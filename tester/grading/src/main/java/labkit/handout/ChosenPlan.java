@@ -67,19 +67,15 @@ record ChosenPlan(String name, Optional<Path> file, Plan plan) {
     return Optional.empty();
   }
 
-  /** The checkout's version of a published plan, unless its file is now another lab's plan. */
+  /** The checkout's version of a published plan, or else the published one. */
   private static Optional<ChosenPlan> of(
       Assignment assignment, CoursePlans plans, ProjectLayout project) throws IOException {
     PublishedPlan published = assignment.plan();
     if (published == null) {
       return Optional.empty();
     }
-    Path file = plans.locate(published.file());
-    boolean isHere =
-        Files.exists(file)
-            && !Collections.disjoint(
-                plans.labsOf(PlanFile.readUnchecked(file)), assignment.graded());
-    return Optional.of(isHere ? read(file, plans, project) : fromRepository(published));
+    Optional<Path> file = plans.fileOf(assignment);
+    return Optional.of(file.isPresent() ? read(file.get(), plans, project) : fromRepository(published));
   }
 
   private static ChosenPlan read(Path file, CoursePlans plans, ProjectLayout project)

@@ -92,6 +92,16 @@ final class CoursePlans {
         .findFirst();
   }
 
+  /** The checkout's file for an assignment's plan, unless that is now the plan of other labs. */
+  Optional<Path> fileOf(Course.Assignment assignment) throws IOException {
+    Optional<Path> file =
+        Optional.ofNullable(assignment.plan()).map(it -> locate(it.file())).filter(Files::exists);
+    return file.isPresent()
+            && Collections.disjoint(labsOf(PlanFile.readUnchecked(file.get())), assignment.graded())
+        ? Optional.empty()
+        : file;
+  }
+
   /** Whether the checkout has a plan that is this published one, under any name. */
   boolean has(Revision revision) {
     return known.values().stream().anyMatch(plan -> plan.hash().equals(revision.hash()));

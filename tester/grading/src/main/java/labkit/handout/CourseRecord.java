@@ -92,6 +92,11 @@ record CourseRecord(@Nullable Kit kit, Course course, List<String> packages, Lis
     }
   }
 
+  /** A text as it appears in the file. */
+  static String quote(String text) {
+    return GSON.toJson(text);
+  }
+
   static UsageException damaged(Path file) {
     return new UsageException("REPO: %s is damaged; restore an earlier version".formatted(file));
   }

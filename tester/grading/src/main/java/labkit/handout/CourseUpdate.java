@@ -15,6 +15,7 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.TestList;
 import labkit.handout.Course.Assignment;
 import labkit.handout.Course.PublishedPlan;
@@ -58,7 +59,7 @@ final class CourseUpdate {
     assigned.addAll(published.labNumbers());
 
     boolean isFix =
-        request.plan().isEmpty() && request.labs().isEmpty() && !published.equals(Course.EMPTY);
+        request.plan().isEmpty() && request.labs().isEmpty() && !published.assignments().isEmpty();
     // Otherwise, publishing a fix could release the next lab.
     Optional<List<String>> fixed = isFix ? Optional.of(published.newest().labs()) : request.labs();
     List<String> planLabs = chosen.isPresent() ? plans.labsOf(chosen.get().plan()) : DEFAULT_LABS;
@@ -85,6 +86,7 @@ final class CourseUpdate {
             withheld(),
             supplied(decision.supplied(), assigned),
             request.intro().isPresent() ? request.intro().get().markdown() : intro);
+    noteOtherPlansEdits();
   }
 
   Course course() {
@@ -220,13 +222,28 @@ final class CourseUpdate {
     return all;
   }
 
+  private void noteOtherPlansEdits() throws IOException {
+    for (Assignment other : course.assignments()) {
+      PublishedPlan plan = other.plan();
+      Optional<Path> file = other.equals(assignment) ? Optional.empty() : plans.fileOf(other);
+      if (plan != null
+          && file.isPresent()
+          && !PlanFile.readUnchecked(file.get()).hash().equals(plan.revision().hash())) {
+        notes.add(
+            "%s differs from the published plan, which stays; PLAN=%1$s publishes it"
+                .formatted(plan.file()));
+      }
+    }
+  }
+
   // ---- Secrets
 
   private Set<String> withheld() throws IOException {
     Optional<Path> chosenFile = chosen.flatMap(ChosenPlan::file);
     Map<String, Path> sources = plans.withheld(chosenFile);
     sources.forEach((test, file) -> {
-      if (!chosenFile.equals(Optional.of(file)) && !published.withheld().contains(test)) {
+      boolean isKnown = !published.assignments().isEmpty() && published.withheld().contains(test);
+      if (!chosenFile.equals(Optional.of(file)) && !isKnown) {
         notes.add("%s is left out, because %s withholds it".formatted(test, file));
       }
     });
@@ -247,7 +264,7 @@ final class CourseUpdate {
     }
     if (withheld.stream().anyMatch(SecretNames::isMask)) {
       throw new UsageException(
-          "REPO: the course withholds a test that this kit lacks; get the kit that last published here. If you have renamed or deleted the test, withhold any new name, and add OVERRIDE=OLD_NAME");
+          "the course withholds a test that this kit lacks; get the kit that was last published. If you have renamed or deleted the test, withhold any new name, and add OVERRIDE=OLD_NAME");
     }
     if (chosenFile.isPresent()) {
       chosen.orElseThrow().plan().tests()

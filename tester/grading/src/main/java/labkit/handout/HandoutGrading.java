@@ -22,7 +22,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.grader.grades.Plan.PlannedTest;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.execution.TestFinder.Found;
@@ -98,8 +100,9 @@ final class HandoutGrading {
       new AdaptedPages(plan, withheld, isPublished, testList).rewriteIn(handout.root(), lab);
     }
     AdaptedPages.noteMentions(withheld, handout.root());
+    Stream<PlannedTest> graded = coursePlans.values().stream().flatMap(Plan::tests);
     WithheldTests.record(
-        handout, lacking.getOrDefault(nameOf(HandoutPlans.newest(handout), handout), 0));
+        handout, (int) graded.map(PlannedTest::name).filter(isPublished.negate()).distinct().count());
     Map<String, byte[]> entries = compiledTests(handout, redacted);
     for (String name : studentPackages) {
       for (Path file : SourceFiles.in(project.skeletons().resolve(name))) {

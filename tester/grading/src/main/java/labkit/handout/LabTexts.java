@@ -142,7 +142,7 @@ record LabTexts(
     List<String> duplicated = supplied.stream().filter(this::isWritten).toList();
     if (!duplicated.isEmpty()) {
       lines.add("* **Yours, or the course's:** `lib` also has " + listPackages(duplicated) + ".");
-      lines.add("  The course's version runs only if `src/main/java` has no code of yours for that package.");
+      lines.add("  Your files take precedence, even if they are still skeletons. To use the course's version of a package, move them out of `src/main/java`, and leave its interfaces.");
     }
     List<String> earlier = all.stream().filter(it -> !course.newestLabs().contains(it)).toList();
     if (!earlier.isEmpty()) {

@@ -65,7 +65,7 @@ record Publisher(
 
   CourseUpdate writeZip(HandoutFolder destination) throws IOException, SolutionRejectedException {
     destination.requireNoWork();
-    CourseUpdate update = new CourseUpdate(project, plans, request, Course.EMPTY);
+    CourseUpdate update = new CourseUpdate(project, plans, request, memory().recall());
     try (Scratch scratch = new Scratch(project.target())) {
       HandoutFolder handout = new HandoutFolder(scratch.resolve("out"), destination.name());
       Path jars = scratch.resolve("jars");
@@ -87,8 +87,10 @@ record Publisher(
     CourseRecord published = repository.readRecord(project, plans, request);
     SeenRevisions seen = new SeenRevisions(plans.assignments());
     CourseRecord.Kit kit = describeKit(published, seen, repository);
-    CourseUpdate update = new CourseUpdate(project, plans, request, published.course());
+    Course course = published.equals(CourseRecord.EMPTY) ? memory().recall() : published.course();
+    CourseUpdate update = new CourseUpdate(project, plans, request, course);
     requireCurrentPlans(update, seen, repository);
+    requireCurrentIntro(course, repository);
 
     List<String> notes = new ArrayList<>(update.notes());
     try (Scratch scratch = new Scratch(project.target())) {
@@ -114,9 +116,14 @@ record Publisher(
       seen.addAll(revisionsHere(update, kit));
       repository.stage(handout, change);
       saveRaft(update, jars);
+      memory().remember(built.course);
     }
     notes.forEach(note);
     return update;
+  }
+
+  private CourseMemory memory() {
+    return new CourseMemory(plans.assignments(), project);
   }
 
   // ---- Building
@@ -250,6 +257,19 @@ record Publisher(
             "REPO: %s may be older than the plan that students have; copy %s from %s, or add OVERRIDE=plan to replace it"
                 .formatted(next.file(), old.file(), repository.publisherOf(old.revision())));
       }
+    }
+  }
+
+  private void requireCurrentIntro(Course published, StudentRepository repository)
+      throws IOException {
+    Optional<String> intro = request.intro().map(CourseIntro::markdown);
+    if (intro.isPresent()
+        && published.intro() != null
+        && !intro.get().equals(published.intro())
+        && !request.isOverriding(HandoutRequest.INTRO)
+        && repository.hasEverHad(CourseRecord.quote(intro.get()))) {
+      throw new UsageException(
+          "INTRO: students have had this introduction, and then got a newer one; leave out INTRO to keep that, or add OVERRIDE=intro to go back");
     }
   }
 

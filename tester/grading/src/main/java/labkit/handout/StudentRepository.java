@@ -22,6 +22,7 @@ import labkit.handout.git.Git;
 import labkit.handout.git.Staging;
 import labkit.packaging.Archive;
 import labkit.solution.KitFiles;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * An instructor's clone of the repository that students pull from. A handout becomes a staged
@@ -42,6 +43,9 @@ final class StudentRepository implements AutoCloseable {
 
   /** The files that a hosting service offers to put in a new repository. */
   private static final Pattern BOILERPLATE = Pattern.compile("README\\.md|LICENSE|\\.gitignore");
+
+  /** The system limits the length of a command's arguments. */
+  private static final int MAX_ARGUMENT_CHARS = 30_000;
 
   private final Path folder;
   private final Git git;
@@ -145,9 +149,10 @@ final class StudentRepository implements AutoCloseable {
         .orElse("whoever published it");
   }
 
-  /** Whether a plan or a kit with this hash has ever been published here. */
-  boolean hasEverHad(String hash) throws IOException {
-    return !git.text("log", "-1", "--format=%h", "-S" + hash, "--", CourseRecord.PATH).isEmpty();
+  /** Whether the record has ever had this text, such as the hash of a plan. */
+  boolean hasEverHad(String text) throws IOException {
+    String start = StringUtils.left(text, MAX_ARGUMENT_CHARS);
+    return !git.text("log", "-1", "--format=%h", "-S" + start, "--", CourseRecord.PATH).isEmpty();
   }
 
   /** The commit that first had a test's source, if any did. */
@@ -198,13 +203,16 @@ final class StudentRepository implements AutoCloseable {
     List<String> written = union(change.kitFiles, change.starterFiles);
     Set<String> removed = new TreeSet<>(change.previous.files());
     removed.removeIf(name -> Files.exists(handout.resolve(name)));
-    String tree = staging.writeTree(handout, written, removed);
+    // The record comes last, so that it never claims a file that an interruption has left out.
+    List<String> files = written.stream().filter(name -> !name.equals(CourseRecord.PATH)).toList();
+    String withOldRecord = staging.writeTree(staging.lastTree(), handout, files, removed);
+    String tree = staging.writeTree(withOldRecord, handout, List.of(CourseRecord.PATH), Set.of());
     boolean isStaged = staging.isStaged(tree);
     // Someone may have saved a file while the handout was being built.
     requireClean(line -> !isStaged || line.charAt(1) != ' ');
     if (!isStaged) {
-      requireNothingInTheWay(written, change.previous);
-      staging.stage(tree);
+      requireNothingInTheWay(handout, written, change.previous);
+      staging.stage(List.of(withOldRecord, tree));
     }
   }
 
@@ -230,7 +238,7 @@ final class StudentRepository implements AutoCloseable {
   }
 
   /** Git would silently replace a file that someone else has committed, or that it ignores. */
-  private void requireNothingInTheWay(List<String> written, CourseRecord previous) throws IOException {
+  private void requireNothingInTheWay(Path handout, List<String> written, CourseRecord previous) throws IOException {
     Set<String> tracked = Set.copyOf(git.lines("ls-files"));
     List<String> replaceable = previous.equals(CourseRecord.EMPTY) ? List.copyOf(tracked) : previous.files();
     for (String name : written) {
@@ -241,8 +249,8 @@ final class StudentRepository implements AutoCloseable {
         }
       }
       String obstacle = Archive.entryName(folder, existing);
-      if (Files.exists(existing, NOFOLLOW_LINKS)
-          && !(tracked.contains(obstacle) && replaceable.contains(obstacle))) {
+      boolean isOurs = replaceable.contains(obstacle) || isInClone(name, handout.resolve(name));
+      if (Files.exists(existing, NOFOLLOW_LINKS) && !(tracked.contains(obstacle) && isOurs)) {
         throw new UsageException(
             "REPO: the handout would replace %s, which is not the kit's; move it away first"
                 .formatted(existing));

@@ -78,6 +78,7 @@ class CourseUpdateTest {
     publish("PARTS=4");
     staff.writePlan("3", "second", NONE, NONE);
 
+    assertThat(preview().notes()).anyMatch(note -> note.contains("differs from the published"));
     assertThat(publish("PLAN=lab3").replacedPlans()).hasSize(1);
     assertThat(course.assignments())
         .extracting(Assignment::graded)

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import labkit.KitVersion;
+import labkit.ProjectLayout;
 import labkit.files.FileTree;
 import labkit.grader.Assignments;
 import org.junit.jupiter.api.Tag;
@@ -132,6 +133,36 @@ class PublisherTest {
   }
 
   @Test
+  void anIntroductionThatHasBeenReplacedIsRefused() throws IOException {
+    assistant.publish("INTRO=Due in April.");
+    professor.pull();
+
+    assertThatThrownBy(() -> professor.stage("INTRO=Due in March.")).hasMessageContaining("newer");
+    professor.stage("INTRO=Due in March.", "OVERRIDE=intro");
+    assertThat(professor.labs().resolve("README.md")).content().endsWith("March.");
+  }
+
+  @Test
+  void aZipKeepsTheSecretsThatTheCheckoutHasSeenInTheRepository() throws Exception {
+    assistant.stage();
+    HandoutRequest request = StaffMember.request("PARTS=5");
+    HandoutFolder zip = new HandoutFolder(root.resolve("out"), "lab5");
+
+    new Publisher(
+            ProjectLayout.CURRENT,
+            assistant.plans(),
+            request,
+            new TinyBuilder(assistant.kit(), request),
+            _ -> {})
+        .writeZip(zip);
+
+    assertThat(FileTree.files(zip.folder()))
+        .map(file -> file.getFileName().toString())
+        .contains("kvsrv.jar", "TestContractLostPlace4A.java")
+        .doesNotContain("rsm.jar", SECRET + ".java");
+  }
+
+  @Test
   void anOlderKitIsRefused() throws IOException {
     String record = Files.readString(assistant.labs().resolve(CourseRecord.PATH));
     assistant.commit(
@@ -235,14 +266,23 @@ class PublisherTest {
     assistant.stage("PARTS=5");
     assertThat(professor.interruptAt("src/**", isKilled, "PARTS=5")).isTrue();
     assertThat(git(professor.labs(), "status", "--porcelain").isEmpty()).isEqualTo(!isKilled);
-    if (isKilled) { // as if the disk had filled up
-      TinyBuilder.write(professor.labs().resolve(CourseRecord.PATH), "{");
+    if (isKilled) { // as if git had been in the middle of a file
+      TinyBuilder.write(professor.labs().resolve("src/main/java/shardkv/Server.java"), "// To");
     }
 
     professor.stage("PARTS=5");
     professor.stage("PARTS=5");
     assertThat(git(professor.labs(), "write-tree")).isEqualTo(git(assistant.labs(), "write-tree"));
     assertThatThrownBy(() -> professor.stage("PARTS=3")).hasMessageContaining("uncommitted");
+  }
+
+  @Test
+  void theSameCommandFinishesAnUpdateOfWhichAPartWasCommitted() throws IOException {
+    professor.interruptAt("src/**", /* isKilled= */ true, "PARTS=5");
+    professor.commit("notes.md", "ours");
+
+    professor.stage("PARTS=5");
+    assertThat(staged(professor)).contains("src/main/java/shardkv/Server.java");
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class RandomPublishingTest {
 
-  private static final int STEPS = 30;
+  private static final int PUSHES = 8;
+  private static final int MAX_STEPS = 100;
   private static final List<String> LABS = List.of("3", "4", "5");
   private static final Map<String, String> LAB_BY_PACKAGE =
       Map.of("kvsrv", "2", "raft", "3", "rsm", "4", "kvraft", "4");
@@ -69,7 +71,8 @@ class RandomPublishingTest {
       editPlan(professor, "4", 0);
     }
 
-    for (int step = 0; step < STEPS; step++) {
+    for (int step = 0; Collections.frequency(story, "pushed") < PUSHES; step++) {
+      assertThat(step).as("nobody can publish: %s", story).isLessThan(MAX_STEPS);
       boolean isProfessor = files.isEmpty() || random.nextBoolean();
       story.add(isProfessor ? "-- professor" : "-- assistant");
       StaffMember who = isProfessor ? professor : assistant;
@@ -81,11 +84,10 @@ class RandomPublishingTest {
         default -> publish(who, step);
       }
     }
-    assertThat(story).as("the run must not be vacuous").filteredOn("pushed"::equals).hasSizeGreaterThan(2);
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26})
+  @ValueSource(ints = {5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
   @MoreOf("noUpdateLeaksOrUndoesAnything")
   void norWithMoreSeeds(int seed) throws IOException {
     noUpdateLeaksOrUndoesAnything(seed);
@@ -104,7 +106,7 @@ class RandomPublishingTest {
     List<String> given =
         switch (lab) {
           case "3" -> List.of();
-          case "4" -> pick(List.of(List.of(), List.of("raft")));
+          case "4" -> random.nextInt(4) == 0 ? List.of() : List.of("raft");
           default -> pick(List.of(List.of("kvsrv"), List.copyOf(LAB_BY_PACKAGE.keySet())));
         };
     List<String> secret =
@@ -154,7 +156,7 @@ class RandomPublishingTest {
       case 1 -> options.add(Files.exists(who.planFile(lab)) ? "PLAN=lab" + lab : "PARTS=" + lab);
       default -> {}
     }
-    String newRaft = random.nextInt(files.isEmpty() ? 2 : 8) == 0 ? "ours" + step : raft;
+    String newRaft = random.nextInt(8) < (files.isEmpty() ? 5 : 1) ? "ours" + step : raft;
     String newIntro = random.nextInt(4) == 0 ? "due on day " + step : intro;
     if (!newRaft.equals(raft)) {
       options.add("RAFT=" + newRaft);

@@ -69,10 +69,10 @@ public final class Staging implements AutoCloseable {
   }
 
   /**
-   * Stores the last commit's tree with these changes, and returns its ID. Unlike {@code git add},
+   * Stores a tree with these changes to another, and returns its ID. Unlike {@code git add},
    * this takes exactly these files, whatever the instructor's ignore rules say.
    */
-  public String writeTree(Path folder, Collection<String> written, Collection<String> removed)
+  public String writeTree(String base, Path folder, Collection<String> written, Collection<String> removed)
       throws IOException {
     Git other =
         new Git(
@@ -81,7 +81,7 @@ public final class Staging implements AutoCloseable {
                 "GIT_DIR", gitFolder.toString(),
                 "GIT_WORK_TREE", folder.toAbsolutePath().toString(),
                 "GIT_INDEX_FILE", folder.toAbsolutePath().resolveSibling("index").toString()));
-    other.text("read-tree", lastTree());
+    other.text("read-tree", base);
     other.runOn(removed, "update-index", "--force-remove");
     other.runOn(written, "-c", "core.fileMode=true", "update-index", "--add", "--replace");
     return other.text("write-tree");
@@ -91,19 +91,21 @@ public final class Staging implements AutoCloseable {
     return git.tryText("diff-index", "--cached", "--quiet", tree).isPresent();
   }
 
-  /** Makes a clean clone's index and files match the tree. */
-  public void stage(String tree) throws IOException {
+  /** Makes a clean clone's index and files match the last tree, by way of the others. */
+  public void stage(List<String> trees) throws IOException {
     Path index = gitFolder.resolve("index");
     Path newIndex = gitFolder.resolve("handout-index");
-    AtomicFile.writeDurably(journal, tree);
+    AtomicFile.writeDurably(journal, trees.getLast());
     try {
       Files.deleteIfExists(gitFolder.resolve("handout-index.lock"));
       Files.deleteIfExists(newIndex);
       if (Files.exists(index)) {
         Files.copy(index, newIndex, StandardCopyOption.COPY_ATTRIBUTES);
       }
-      new Git(git.folder(), Map.of("GIT_INDEX_FILE", newIndex.toString()))
-          .text("read-tree", "-m", "-u", tree);
+      Git withNewIndex = new Git(git.folder(), Map.of("GIT_INDEX_FILE", newIndex.toString()));
+      for (String tree : trees) {
+        withNewIndex.text("read-tree", "-m", "-u", tree);
+      }
       Files.move(newIndex, index, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException | RuntimeException e) {
       try {
@@ -140,7 +142,8 @@ public final class Staging implements AutoCloseable {
     Files.delete(journal);
   }
 
-  private String lastTree() throws IOException {
+  /** The last commit's tree, which is empty if there is no commit yet. */
+  public String lastTree() throws IOException {
     return git.hasCommits() ? "HEAD" : git.text("mktree");
   }
 
