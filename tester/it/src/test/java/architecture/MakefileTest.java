@@ -22,7 +22,8 @@ class MakefileTest {
   void passesItsVariablesVerbatim(String value) throws Exception {
     String quoted = "'" + value.replace("'", "'\\''") + "'";
     String variables =
-        "OUT=%1$s PARTS=%1$s PLAN=%1$s NAME=%1$s INTRO=%1$s REPO=%1$s OVERRIDE=%1$s".formatted(quoted);
+        "OUT=%1$s PARTS=%1$s PLAN=%1$s NAME=%1$s INTRO=%1$s REPO=%1$s OVERRIDE=%1$s"
+            .formatted(quoted);
 
     assertThat(argumentsOf("make handout " + variables))
         .endsWith(value, value, value, value, value, value, value);
@@ -35,7 +36,9 @@ class MakefileTest {
 
   @Test
   void takesOnlyPartsFromTheEnvironment() throws Exception {
-    assertThat(argumentsOf("OUT=other PLAN=other NAME=host INTRO=a REPO=b OVERRIDE=kit PARTS=2 make handout"))
+    assertThat(
+            argumentsOf(
+                "OUT=other PLAN=other NAME=host INTRO=a REPO=b OVERRIDE=kit PARTS=2 make handout"))
         .endsWith("", "2", "", "", "", "", "");
   }
 

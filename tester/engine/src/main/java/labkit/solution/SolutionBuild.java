@@ -143,7 +143,8 @@ public final class SolutionBuild {
   private Optional<String> suppliedAdaptations() {
     return CacheFolder.read(GivenPackages.suppliedAdaptations(request.solution()))
         .or(() ->
-            Adaptations.ofEarlierPlans(request.project(), spec.tested).map(Adaptations::toResource));
+            Adaptations.ofEarlierPlans(request.project(), spec.tested)
+                .map(Adaptations::toResource));
   }
 
   /** Hashes the JDK, the tests, flags and jars, besides the arguments. */

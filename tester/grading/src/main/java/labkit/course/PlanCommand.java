@@ -9,11 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Stack;
-import picocli.CommandLine.IParameterPreprocessor;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
 import java.util.Set;
+import java.util.Stack;
 import labkit.UsageException;
 import labkit.grader.Assignments;
 import labkit.grader.grades.DefaultPlan;
@@ -26,6 +23,9 @@ import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -93,7 +93,8 @@ final class PlanCommand extends GraderCommand.Subcommand {
     @SuppressWarnings("JdkObsolete") // the interface has a Stack
     public boolean preprocess(
         Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
-      if (" ".equals(info.get("separator")) && (rest.isEmpty() || !rest.peek().matches("[\\d,]+"))) {
+      if (" ".equals(info.get("separator"))
+          && (rest.isEmpty() || !rest.peek().matches("[\\d,]+"))) {
         rest.push("");
       }
       return false;

@@ -99,7 +99,8 @@ final class RunOptions {
     Isolation resolvedIsolation = isolation(plan);
     EarlierGrading.requireSameAssignment(chosen, plan, testList);
     SeedKey key = chosen.openKey();
-    KitClasses kit = machine.openKit(project).supplyingRaft(Assignments.raftBeside(chosen.planFile()));
+    KitClasses kit =
+        machine.openKit(project).supplyingRaft(Assignments.raftBeside(chosen.planFile()));
     return new GradingSettings(
         plan, testList, kit, key, resolvedIsolation, chosen.results(), machine);
   }

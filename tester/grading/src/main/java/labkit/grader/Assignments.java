@@ -231,7 +231,9 @@ public record Assignments(Path workingFolder) {
     return plan.resolveSibling(plan.getFileName() + ".key");
   }
 
-  /** Where {@code make handout} leaves the course's own Raft, if students get one with this plan. */
+  /**
+   * Where {@code make handout} leaves the course's own Raft, if students get one with this plan.
+   */
   public static Path raftBeside(Path plan) {
     return plan.resolveSibling(plan.getFileName() + ".raft.jar");
   }

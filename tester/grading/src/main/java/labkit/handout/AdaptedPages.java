@@ -28,7 +28,8 @@ import org.apache.commons.lang3.StringUtils;
  * @param withheld the test methods that the course withholds
  * @param isPublished whether the students' {@code make grade} has the test with this name
  */
-record AdaptedPages(Plan plan, Set<String> withheld, Predicate<String> isPublished, TestList testList) {
+record AdaptedPages(
+    Plan plan, Set<String> withheld, Predicate<String> isPublished, TestList testList) {
 
   /** Where an assignment shows its points. An instructor's own assignment need not have it. */
   private static final String POINTS = "<!-- points -->";

@@ -11,7 +11,6 @@ import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftSetting;
-import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestVersion;
@@ -75,7 +74,8 @@ record ChosenPlan(String name, Optional<Path> file, Plan plan) {
       return Optional.empty();
     }
     Optional<Path> file = plans.fileOf(assignment);
-    return Optional.of(file.isPresent() ? read(file.get(), plans, project) : fromRepository(published));
+    return Optional.of(
+        file.isPresent() ? read(file.get(), plans, project) : fromRepository(published));
   }
 
   private static ChosenPlan read(Path file, CoursePlans plans, ProjectLayout project)

@@ -101,7 +101,9 @@ record Course(
     return labs;
   }
 
-  /** The labs that students get with the newest assignment or, if none is new, all that it grades. */
+  /**
+   * The labs that students get with the newest assignment or, if none is new, all that it grades.
+   */
   List<String> newestLabs() {
     List<String> labs = new ArrayList<>(newest().labs);
     assignments.subList(0, assignments.size() - 1).forEach(it -> labs.removeAll(it.labs));

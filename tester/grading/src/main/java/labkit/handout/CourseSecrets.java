@@ -170,7 +170,8 @@ final class CourseSecrets {
         KEY.matcher(text(file))
             .results()
             .limit(1)
-            .forEach(key -> phrases.put(Pattern.compile(key.group()), new Secret("the key " + file, "")));
+            .forEach(key ->
+                phrases.put(Pattern.compile(key.group()), new Secret("the key " + file, "")));
       }
     }
   }

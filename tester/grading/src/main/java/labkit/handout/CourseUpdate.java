@@ -182,7 +182,9 @@ final class CourseUpdate {
         List.copyOf(all), graded, new PublishedPlan(chosen.get().name(), revision, withoutWaivers));
   }
 
-  /** A plan replaces its own earlier version, and any plan that would have nothing left to grade. */
+  /**
+   * A plan replaces its own earlier version, and any plan that would have nothing left to grade.
+   */
   private boolean replaces(Assignment old, List<String> graded) throws IOException {
     PublishedPlan oldPlan = old.plan();
     if (chosen.isEmpty() || oldPlan == null) {
@@ -254,7 +256,8 @@ final class CourseUpdate {
     for (String name : request.releasedSecrets()) {
       if (sources.containsKey(name)) {
         throw new UsageException(
-            "OVERRIDE: %s still withholds %s; change that first".formatted(sources.get(name), name));
+            "OVERRIDE: %s still withholds %s; change that first"
+                .formatted(sources.get(name), name));
       }
       if (!withheld.remove(name) && !withheld.remove(SecretNames.mask(name))) {
         throw new UsageException(
@@ -267,7 +270,10 @@ final class CourseUpdate {
           "the course withholds a test that this kit lacks; get the kit that was last published. If you have renamed or deleted the test, withhold any new name, and add OVERRIDE=OLD_NAME");
     }
     if (chosenFile.isPresent()) {
-      chosen.orElseThrow().plan().tests()
+      chosen
+          .orElseThrow()
+          .plan()
+          .tests()
           .map(test -> TestList.methodName(test.name()))
           .filter(test -> withheld.contains(test) && !sources.containsKey(test))
           .forEach(test ->

@@ -138,8 +138,7 @@ public final class HandoutCommand {
       earlier.retainAll(update.course().supplied().keySet());
       System.out.printf(
           "Students' make grade uses the plan that `build/grade plan --labs %s%s` writes; PLAN= gives them yours.%n",
-          String.join(",", graded),
-          earlier.isEmpty() ? "" : " --given");
+          String.join(",", graded), earlier.isEmpty() ? "" : " --given");
     }
   }
 
@@ -154,7 +153,9 @@ public final class HandoutCommand {
         .formatted(
             listLabs(course.labNumbers()),
             supplied.isEmpty() ? "no lab" : listLabs(supplied),
-            withheld == 0 ? "" : " The course withholds %s.".formatted(Plurals.of(withheld, "test", "tests")));
+            withheld == 0
+                ? ""
+                : " The course withholds %s.".formatted(Plurals.of(withheld, "test", "tests")));
   }
 
   private static String listLabs(Set<String> labs) {

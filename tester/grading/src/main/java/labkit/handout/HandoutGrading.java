@@ -10,36 +10,32 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
-import java.util.SequencedMap;
-import java.util.function.Predicate;
-import labkit.HandoutPlans;
-import labkit.handout.Course.Assignment;
-import labkit.handout.Course.PublishedPlan;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import labkit.HandoutPlans;
 import labkit.Lab;
-import labkit.grader.grades.Plan.PlannedTest;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.execution.TestFinder.Found;
 import labkit.files.FileTree;
-import labkit.files.SourceText;
 import labkit.files.WithheldTests;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;
-import labkit.grader.grades.Plan.RaftSetting;
+import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PlanFile;
-import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
+import labkit.handout.Course.Assignment;
+import labkit.handout.Course.PublishedPlan;
 import labkit.packaging.Archive;
 import labkit.solution.UsedSignatures;
 import labkit.solution.Verifier;
@@ -102,7 +98,8 @@ final class HandoutGrading {
     AdaptedPages.noteMentions(withheld, handout.root());
     Stream<PlannedTest> graded = coursePlans.values().stream().flatMap(Plan::tests);
     WithheldTests.record(
-        handout, (int) graded.map(PlannedTest::name).filter(isPublished.negate()).distinct().count());
+        handout,
+        (int) graded.map(PlannedTest::name).filter(isPublished.negate()).distinct().count());
     Map<String, byte[]> entries = compiledTests(handout, redacted);
     for (String name : studentPackages) {
       for (Path file : SourceFiles.in(project.skeletons().resolve(name))) {

@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import labkit.Lab;
 import labkit.LabList;
 import labkit.ProjectLayout;
@@ -21,12 +20,8 @@ import labkit.TextFile;
 import labkit.engine.WorkerJvm;
 import labkit.files.FileTree;
 import labkit.files.SourceText;
-import labkit.grader.grades.Plan;
-import labkit.grader.grades.TestList;
 import labkit.solution.KitFiles;
 import labkit.solution.PrivateTests;
-import labkit.solution.SolutionCompiler;
-import labkit.solution.SolutionRejectedException;
 
 /** Writes the files of a handout for a course into a new folder. */
 final class HandoutWriter {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,11 +29,7 @@ import labkit.command.HandoutGrader;
  * @param canGrade whether the handout has a grading plan
  */
 record LabTexts(
-    ProjectLayout project,
-    Path folder,
-    Course course,
-    List<Lab> labs,
-    boolean canGrade) {
+    ProjectLayout project, Path folder, Course course, List<Lab> labs, boolean canGrade) {
 
   /** The rows of a table that has packages in its second column. */
   private static final Pattern PACKAGE_TABLE =
@@ -142,7 +137,8 @@ record LabTexts(
     List<String> duplicated = supplied.stream().filter(this::isWritten).toList();
     if (!duplicated.isEmpty()) {
       lines.add("* **Yours, or the course's:** `lib` also has " + listPackages(duplicated) + ".");
-      lines.add("  Your files take precedence, even if they are still skeletons. To use the course's version of a package, move them out of `src/main/java`, and leave its interfaces.");
+      lines.add(
+          "  Your files take precedence, even if they are still skeletons. To use the course's version of a package, move them out of `src/main/java`, and leave its interfaces.");
     }
     List<String> earlier = all.stream().filter(it -> !course.newestLabs().contains(it)).toList();
     if (!earlier.isEmpty()) {

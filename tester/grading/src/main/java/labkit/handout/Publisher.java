@@ -1,5 +1,7 @@
 package labkit.handout;
 
+import static labkit.handout.HandoutRequest.RAFT;
+
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
@@ -10,9 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import static labkit.handout.HandoutRequest.RAFT;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import labkit.KitVersion;
 import labkit.Lab;
@@ -81,8 +81,7 @@ record Publisher(
   }
 
   CourseUpdate update(StudentRepository repository) throws IOException, SolutionRejectedException {
-    Remotes remotes =
-        Remotes.ask(repository.git(), note);
+    Remotes remotes = Remotes.ask(repository.git(), note);
     remotes.requireNothingNewer();
     CourseRecord published = repository.readRecord(project, plans, request);
     SeenRevisions seen = new SeenRevisions(plans.assignments());
@@ -99,7 +98,8 @@ record Publisher(
       keepJars(update, repository, jars);
       Built built = build(update, jars, handout);
       StudentRepository.Change change =
-          repository.arrange(handout, published, Lab.packagesOf(built.course.labs(project)), notes::add);
+          repository.arrange(
+              handout, published, Lab.packagesOf(built.course.labs(project)), notes::add);
       new CourseRecord(kit, built.course, change.packages(), change.kitFiles())
           .writeTo(handout, project);
       requireNoLeak(built.gate, handout);
@@ -280,7 +280,8 @@ record Publisher(
     for (Assignment assignment : update.course().assignments()) {
       PublishedPlan plan = assignment.plan();
       if (plan != null
-          && (plans.has(plan.revision()) || (isPlanHere && assignment.equals(update.assignment())))) {
+          && (plans.has(plan.revision())
+              || (isPlanHere && assignment.equals(update.assignment())))) {
         revisions.add(plan.revision());
       }
     }

@@ -18,26 +18,26 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.EnclosingMethodAttribute;
 import java.lang.classfile.constantpool.Utf8Entry;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.nio.file.Path;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import labkit.ProjectLayout;
-import labkit.grader.grades.TestList;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import labkit.ProjectLayout;
 import labkit.UsageException;
+import labkit.grader.grades.TestList;
 import labkit.solution.SourceUses;
 import org.apache.commons.lang3.StringUtils;
 
@@ -61,7 +61,9 @@ record RedactedTest(String source, Set<String> removed, String removedText) {
       throws IOException {
     Map<Path, Set<String>> methods = new TreeMap<>();
     for (String test : tests) {
-      methods.computeIfAbsent(TestList.read(project).sourceOf(test), _ -> new TreeSet<>()).add(test);
+      methods
+          .computeIfAbsent(TestList.read(project).sourceOf(test), _ -> new TreeSet<>())
+          .add(test);
     }
     return methods;
   }

@@ -11,7 +11,8 @@ import labkit.files.FileTree;
 
 /**
  * The folder in which a handout is built and checked before anyone gets it. It holds compiled
- * solutions, so it is deleted even after Ctrl-C. If the process is killed, the next command does it.
+ * solutions, so it is deleted even after Ctrl-C. If the process is killed, the next command does
+ * it.
  */
 final class Scratch implements AutoCloseable {
 

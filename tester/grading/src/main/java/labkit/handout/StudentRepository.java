@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.events.OneLine;
@@ -171,7 +170,8 @@ final class StudentRepository implements AutoCloseable {
    *
    * @param packages all of the handout's packages, including the precompiled ones
    */
-  Change arrange(Path handout, CourseRecord previous, Collection<String> packages, Consumer<String> note)
+  Change arrange(
+      Path handout, CourseRecord previous, Collection<String> packages, Consumer<String> note)
       throws IOException {
     Set<String> kitFiles = new TreeSet<>(Set.of(CourseRecord.PATH));
     Set<String> starterFiles = new TreeSet<>();
@@ -238,9 +238,11 @@ final class StudentRepository implements AutoCloseable {
   }
 
   /** Git would silently replace a file that someone else has committed, or that it ignores. */
-  private void requireNothingInTheWay(Path handout, List<String> written, CourseRecord previous) throws IOException {
+  private void requireNothingInTheWay(Path handout, List<String> written, CourseRecord previous)
+      throws IOException {
     Set<String> tracked = Set.copyOf(git.lines("ls-files"));
-    List<String> replaceable = previous.equals(CourseRecord.EMPTY) ? List.copyOf(tracked) : previous.files();
+    List<String> replaceable =
+        previous.equals(CourseRecord.EMPTY) ? List.copyOf(tracked) : previous.files();
     for (String name : written) {
       Path existing = folder.resolve(name);
       for (Path parent = existing.getParent(); parent != null; parent = parent.getParent()) {

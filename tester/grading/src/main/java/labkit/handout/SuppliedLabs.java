@@ -15,7 +15,6 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.grader.grades.Plan;
-import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.TestList;
 
 /**
@@ -108,7 +107,12 @@ record SuppliedLabs(
       return false;
     }
     TestList tests = TestList.read(project);
-    return chosen.get().plan().keepingTests(tests::has).submittedPackages(tests).contains(packageName);
+    return chosen
+        .get()
+        .plan()
+        .keepingTests(tests::has)
+        .submittedPackages(tests)
+        .contains(packageName);
   }
 
   /** Otherwise students would lack a package, or the grader could not compile what they submit. */

@@ -1,39 +1,37 @@
 package labkit.handout;
 
+import static java.lang.constant.ConstantDescs.MTD_void;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import static java.lang.constant.ConstantDescs.MTD_void;
-import java.lang.classfile.ClassFile;
-import java.lang.constant.ClassDesc;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import labkit.grader.grades.TestList;
-import labkit.handout.Course.Supply;
-import labkit.handout.leaks.LeakGate;
-import labkit.solution.KitFiles;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import labkit.ProjectLayout;
+import labkit.grader.grades.TestList;
+import labkit.handout.Course.Supply;
+import labkit.handout.leaks.LeakGate;
+import labkit.solution.KitFiles;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.lang3.ArrayUtils;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the gate finds, in a course that withholds a test and supplies one jar. */
 class CourseSecretsTest {

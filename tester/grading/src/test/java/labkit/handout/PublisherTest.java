@@ -66,7 +66,8 @@ class PublisherTest {
   @Test
   void aPlanReplacesThePublishedOneOnlyIfItIsAnEditOfIt() throws IOException {
     assistant.writePlan("4", "default", RAFT, List.of());
-    assertThatThrownBy(assistant::stage).hasMessageContaining("copy grading/lab4/plan.json from Ada");
+    assertThatThrownBy(assistant::stage)
+        .hasMessageContaining("copy grading/lab4/plan.json from Ada");
 
     Path first = Files.copy(professor.planFile("4"), root.resolve("first.json"));
     Files.copy(first, assistant.planFile("4"), StandardCopyOption.REPLACE_EXISTING);

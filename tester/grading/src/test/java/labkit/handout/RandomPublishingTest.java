@@ -99,7 +99,9 @@ class RandomPublishingTest {
 
   // ---- What people do
 
-  /** A plan's name lists its edits, so a plan undoes another unless its name extends the other's. */
+  /**
+   * A plan's name lists its edits, so a plan undoes another unless its name extends the other's.
+   */
   private void editPlan(StaffMember who, String lab, int step) throws IOException {
     Path file = who.planFile(lab);
     String name = Files.exists(file) ? Files.readString(file).split("\"", -1)[3] : "plan";
@@ -110,7 +112,9 @@ class RandomPublishingTest {
           default -> pick(List.of(List.of("kvsrv"), List.copyOf(LAB_BY_PACKAGE.keySet())));
         };
     List<String> secret =
-        lab.equals("4") && random.nextInt(4) > 0 ? List.of(pick(TinyBuilder.LAB_4_TESTS)) : List.of();
+        lab.equals("4") && random.nextInt(4) > 0
+            ? List.of(pick(TinyBuilder.LAB_4_TESTS))
+            : List.of();
     who.writePlan(lab, name + "-" + step + ".", given, secret);
     story.add("edits " + root.relativize(file) + ": gives " + given + ", withholds " + secret);
   }

@@ -30,8 +30,7 @@ record StaffMember(Path kit, Path labs) {
   private static final Map<String, List<String>> TESTS_BY_LAB =
       Map.of(
           "3", List.of("TestInitialElection3A"),
-          "4",
-              Stream.concat(Stream.of("TestBasic4A"), TinyBuilder.LAB_4_TESTS.stream()).toList(),
+          "4", Stream.concat(Stream.of("TestBasic4A"), TinyBuilder.LAB_4_TESTS.stream()).toList(),
           "5", List.of("TestStaticOneShardGroup5A"));
 
   /** Creates the course's two bare repositories, {@code kit.git} and {@code labs.git}. */
@@ -46,8 +45,7 @@ record StaffMember(Path kit, Path labs) {
   }
 
   static StaffMember join(Path root, String name) throws IOException {
-    StaffMember member =
-        new StaffMember(root.resolve(name, "kit"), root.resolve(name, "our labs"));
+    StaffMember member = new StaffMember(root.resolve(name, "kit"), root.resolve(name, "our labs"));
     git(root, "clone", "--template=", "kit.git", member.kit.toString());
     git(root, "clone", "--template=", "labs.git", member.labs.toString());
     return member;

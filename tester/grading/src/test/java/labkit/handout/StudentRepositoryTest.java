@@ -1,17 +1,16 @@
 package labkit.handout;
 
+import static labkit.handout.StaffMember.git;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import static labkit.handout.StaffMember.git;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import labkit.ProjectLayout;
 import labkit.files.FileTree;
 import org.junit.jupiter.api.BeforeEach;
@@ -171,8 +170,7 @@ class StudentRepositoryTest {
     publish(List.of("raft"), "old", RAFT);
     write(course, "secret", file);
 
-    assertThatThrownBy(() -> open(course))
-        .hasMessageContainingAll("uncommitted changes", file);
+    assertThatThrownBy(() -> open(course)).hasMessageContainingAll("uncommitted changes", file);
   }
 
   @ParameterizedTest

@@ -11,10 +11,10 @@ import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.grader.Assignments;
 import labkit.grader.grades.SubmissionResult;
-import labkit.packaging.Archive;
-import labkit.solution.SolutionCompiler;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.packaging.Archive;
 import labkit.sandbox.Sandbox;
+import labkit.solution.SolutionCompiler;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

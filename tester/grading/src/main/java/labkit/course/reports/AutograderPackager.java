@@ -139,7 +139,8 @@ public final class AutograderPackager {
     }
     Path raft = Assignments.raftBeside(planFile);
     Path raftCopy = grader.resolve(RAFT_FILE);
-    if (replaced.contains(grader.resolve(PLAN_FILE)) && (Files.exists(raft) || Files.exists(raftCopy))) {
+    if (replaced.contains(grader.resolve(PLAN_FILE))
+        && (Files.exists(raft) || Files.exists(raftCopy))) {
       replaced.add(raftCopy);
     }
     GraderFiles files = new GraderFiles(to);

@@ -78,7 +78,8 @@ final class SandboxedBuild extends Build {
 
   @Override
   protected Optional<String> compile(Set<String> omitted) throws IOException {
-    List<Path> givenJars = request.lacksRaft ? List.of() : kit.givenJars(request.submission, sources, labs);
+    List<Path> givenJars =
+        request.lacksRaft ? List.of() : kit.givenJars(request.submission, sources, labs);
     return javac
         .compile(sources, classes, omitted, givenJars)
         .map(errors -> CompilerErrors.summarizeForSolution(errors, Lab.allPackages(kit.project())));

@@ -6,34 +6,34 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.HandoutPlans;
-import labkit.files.WithheldTests;
-import labkit.grader.grades.Plan.LabPart;
-import labkit.grader.grades.Plan.PlannedTest;
-import labkit.grader.grades.TestList.Part;
-import labkit.packaging.Archive;
-import org.apache.commons.io.function.Uncheck;
-import java.util.function.Function;
 import java.util.stream.Stream;
+import labkit.HandoutPlans;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.command.HandoutGrader.Request;
+import labkit.files.WithheldTests;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.LabPart;
+import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RaftSetting;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.TestList;
+import labkit.grader.grades.TestList.Part;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.WorkingCopy;
+import labkit.packaging.Archive;
 import labkit.solution.InputFiles;
 import labkit.verdict.ReplayLine;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * What a handout knows about how its course grades one assignment.
@@ -67,8 +67,7 @@ record HandoutCourse(Path planFile, Plan plan, TestList testList, PublishedTests
    * newest that has a part with a matching name or, failing that, a matching test.
    */
   private HandoutCourse assignmentFor(Pattern run) throws IOException {
-    Optional<Part> named =
-        testList.parts().stream().filter(part -> isNamed(part, run)).findFirst();
+    Optional<Part> named = testList.parts().stream().filter(part -> isNamed(part, run)).findFirst();
     if (named.isPresent()) {
       HandoutCourse course =
           named.get().lab().equals(run.pattern())

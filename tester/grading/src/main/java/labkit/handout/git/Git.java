@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
-import java.nio.file.Path;
 import java.util.stream.Collectors;
 import labkit.UsageException;
 import labkit.events.OneLine;
@@ -147,7 +147,8 @@ public record Git(Path folder, Map<String, String> environment) {
       command.addAll(List.of("-c", setting + "=false"));
     }
     command.addAll(arguments);
-    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toAbsolutePath().toFile());
+    ProcessBuilder builder =
+        new ProcessBuilder(command).directory(folder.toAbsolutePath().toFile());
     INHERITED_LOCATIONS.forEach(builder.environment()::remove);
     builder.environment().putAll(environment);
     try {

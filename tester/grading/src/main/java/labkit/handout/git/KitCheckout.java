@@ -111,8 +111,16 @@ public final class KitCheckout {
   private Set<String> versionsCommittedIn(String commits) throws IOException {
     List<String> fields =
         git.fields(
-            "log", "-m", "--root", "--raw", "-z", "--no-abbrev", "--no-renames", "--relative",
-            "--format=", commits);
+            "log",
+            "-m",
+            "--root",
+            "--raw",
+            "-z",
+            "--no-abbrev",
+            "--no-renames",
+            "--relative",
+            "--format=",
+            commits);
     Set<String> versions = new HashSet<>();
     for (int i = 0; i + 1 < fields.size(); i += 2) {
       String[] modesIdsAndStatus = StringUtils.split(fields.get(i));

@@ -69,10 +69,11 @@ public final class Staging implements AutoCloseable {
   }
 
   /**
-   * Stores a tree with these changes to another, and returns its ID. Unlike {@code git add},
-   * this takes exactly these files, whatever the instructor's ignore rules say.
+   * Stores a tree with these changes to another, and returns its ID. Unlike {@code git add}, this
+   * takes exactly these files, whatever the instructor's ignore rules say.
    */
-  public String writeTree(String base, Path folder, Collection<String> written, Collection<String> removed)
+  public String writeTree(
+      String base, Path folder, Collection<String> written, Collection<String> removed)
       throws IOException {
     Git other =
         new Git(

@@ -1,7 +1,7 @@
 package labkit.handout.leaks;
 
-import java.util.BitSet;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -73,7 +73,8 @@ public final class SecretTexts {
       if (words.shingles.size() >= MIN_SHINGLES) {
         Version version =
             new Version(words.secret, Math.min(words.shingles.size() / 2, ENOUGH_SHINGLES));
-        words.shingles.forEach(it -> byShingle.computeIfAbsent(it, _ -> new ArrayList<>()).add(version));
+        words.shingles.forEach(
+            it -> byShingle.computeIfAbsent(it, _ -> new ArrayList<>()).add(version));
       }
     }
   }

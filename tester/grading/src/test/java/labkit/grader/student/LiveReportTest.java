@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import labkit.ProjectLayout;
 import labkit.engine.MemoryBudget;
 import labkit.events.Notice;

@@ -46,7 +46,10 @@ final class SampleHandout {
 
   static Function<RunKey, ReplayLine> replays() throws IOException {
     return new HandoutCourse(
-            Path.of("plan.json"), PLAN, TestList.read(ProjectLayout.CURRENT), new PublishedTests(List.of(), Map.of(), Map.of()))
+            Path.of("plan.json"),
+            PLAN,
+            TestList.read(ProjectLayout.CURRENT),
+            new PublishedTests(List.of(), Map.of(), Map.of()))
         .replayLines(
             new HandoutGrader.Request(
                 ProjectLayout.CURRENT,

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
 import labkit.engine.MemoryBudget;
 import labkit.engine.Pool;
 import labkit.engine.Runner;
