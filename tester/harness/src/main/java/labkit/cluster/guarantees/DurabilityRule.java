@@ -121,7 +121,11 @@ final class DurabilityRule {
     group.cluster.network().reliable(true);
     for (int server : suspect.lacking) {
       servers.replaceDisk(server, suspect.disks.get(server));
-      servers.start(server);
+      try {
+        servers.start(server);
+      } catch (RuntimeException thrown) {
+        throw new GuaranteeChecker.SolutionException(thrown);
+      }
     }
     Set<Integer> askedTerms = new HashSet<>();
     long deadline = group.nowNanos() + EXPERIMENT_LIMIT.toNanos();
@@ -164,9 +168,16 @@ final class DurabilityRule {
         && !suspect.command.equals(command)) {
       throw fail(suspect, "S%d applies %s there".formatted(server, json));
     }
-    hasSurvived = true;
-    // Later entries may rightly differ from those of the original run, so none may be applied.
-    Runnable _ = SimulatedHost.suspendCurrentHost();
+    endExperiment();
+  }
+
+  /** Call this on the thread of a server that has received a command. */
+  void endExperiment() {
+    if (isExperimentRunning) {
+      hasSurvived = true;
+      // Later entries may rightly differ from those of the original run, so none may be applied.
+      Runnable _ = SimulatedHost.suspendCurrentHost();
+    }
   }
 
   private CheckFailedError fail(Suspicion suspect, String outcome) {

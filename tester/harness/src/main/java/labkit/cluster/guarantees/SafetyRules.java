@@ -28,7 +28,7 @@ import raft.StartResult;
  *   <li>A command is applied only at an index that start() returned for it.
  * </ul>
  */
-public final class SafetyRules {
+final class SafetyRules {
 
   private record Applied(int server, Object command) {}
 
@@ -60,13 +60,8 @@ public final class SafetyRules {
     }
   }
 
-  RaftState readState(Server server, RaftPeer raft) {
-    // Calls may overlap, so this one is ordered only after those that have already returned.
-    int earlierTerm = server.state.term();
-    RaftState state = raft.getState();
-    if (state == null || !server.isRunning) {
-      return state;
-    }
+  /** {@code earlierTerm} is the server's term when this call to getState() began. */
+  void onState(Server server, RaftPeer raft, RaftState state, int earlierTerm) {
     if (state.term() < earlierTerm) {
       report(
           "getState() on S%d returned term %d after term %d, but a running server's term must"
@@ -80,7 +75,6 @@ public final class SafetyRules {
     if (state.term() >= server.state.term()) {
       server.state = state;
     }
-    return state;
   }
 
   private void onLeader(int server, int term) {
@@ -92,13 +86,12 @@ public final class SafetyRules {
     }
   }
 
-  public void onStartCalled(Object command) {
+  void onStartCalled(Object command) {
     startsInProgress++;
     promises.computeIfAbsent(command, _ -> new Promises()).unansweredCalls++;
   }
 
-  /** The result is empty if the server was not running, or crashed during the call. */
-  public void onStartEnded(int server, Object command, Optional<StartResult> result) {
+  void onStartEnded(int server, Object command, Optional<StartResult> result) {
     startsInProgress--;
     if (result.isEmpty()) {
       return;
@@ -136,10 +129,13 @@ public final class SafetyRules {
   }
 
   /** Fails the test for the first violation, if there was one. */
-  void check() {
+  void checkViolations() {
     if (firstViolation != null) {
       throw CheckFailedError.unsafe("%s", firstViolation);
     }
+  }
+
+  void checkPromises() {
     if (!promises.isEmpty()) {
       firstApplied.forEach(this::checkPromised);
     }

@@ -20,7 +20,7 @@ import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.ServerObserver;
 import labkit.cluster.TestRun;
-import labkit.cluster.guarantees.SafetyRules;
+import labkit.cluster.guarantees.GuaranteeChecker;
 import labkit.cluster.raft.RaftCluster.Started;
 import labkit.cluster.raft.RaftService.SnapshotPlan;
 import labkit.events.Caller;
@@ -53,7 +53,7 @@ abstract class RaftServers {
 
   private final Cluster cluster;
   private final ServerObserver observer;
-  private final Optional<SafetyRules> safety;
+  private final Optional<GuaranteeChecker> checker;
   final AppliedLog appliedLog;
 
   /** {@code commandDelay} gives the time that each server's service takes per command. */
@@ -69,7 +69,7 @@ abstract class RaftServers {
     appliedLog = new AppliedLog(size);
     services = new AtomicReferenceArray<>(size);
     cluster = new Cluster(size, net, this::startServer);
-    safety = Guarantees.watch(cluster).map(it -> it.checker.safety);
+    checker = Guarantees.watch(cluster).map(it -> it.checker);
     observer = cluster.servers().observer();
   }
 
@@ -207,11 +207,11 @@ abstract class RaftServers {
   /** Starts a command on a server. Returns empty if the server is not running or not the leader. */
   public Optional<Started> start(int server, Object command) {
     appliedLog.recordSubmitted(command);
-    safety.ifPresent(it -> it.onStartCalled(command));
+    checker.ifPresent(it -> it.onStartCalled(command));
     Optional<Runnable> onEnd = run().requirements().map(it -> it.onStartCalled(server));
     Optional<StartResult> answer = call(server, "start", () -> checkedStart(server, command));
     onEnd.ifPresent(Runnable::run);
-    safety.ifPresent(it -> it.onStartEnded(server, command, answer));
+    checker.ifPresent(it -> it.onStartEnded(server, command, answer));
     return answer
         .filter(StartResult::isLeader)
         .map(result -> new Started(server, result.term(), result.index()));
