@@ -64,12 +64,18 @@ public final class ReturningEntryScenario {
       waiting.add(ledgers.submit(origin));
       Thread.sleep(SUBMIT);
     }
-    if (!commitOnWitness(voters) || !ledgers.isExecuted(old.get(1))) {
-      return Optional.of("no later leader committed the overwritten operations");
+    if (!commitOnWitness(voters)) {
+      return Optional.of(
+          "server %d did not become the leader and commit an operation in time; slow elections can cause that, and it is not a bug by itself"
+              .formatted(witness));
+    }
+    if (!ledgers.isExecuted(old.get(1))) {
+      return Optional.of(
+          "the leader did not replicate a second operation while its first was uncommitted; that is not a bug if your design holds operations back to batch them");
     }
     if (waiting.stream().allMatch(number -> ledgers.answerOf(number).isPresent())) {
       return Optional.of(
-          "the old leader abandoned its submit() calls before a new leader was elected");
+          "the old leader abandoned its submit() calls before a new leader was elected, which is allowed");
     }
     // The origin must learn of the new term from the request that brings the old entries back. If
     // it learned earlier from a reply, it would have time to abandon its submit() calls.
