@@ -91,6 +91,14 @@ class EditorsTest {
   }
 
   @Test
+  void mavenRefusesAnOptionThatItCannotHonor() {
+    HandoutCopy.Output output = maven("test -DSEEDS=1-50 -Dtest=" + PASSING);
+
+    assertThat(output.text()).contains("SEEDS=1-50").doesNotContain("--- PASS");
+    assertThat(output.status()).isNotZero();
+  }
+
+  @Test
   void realTimeIsOneSettingAwayAndJacocoRecordsIt() {
     HandoutCopy.Output output =
         maven("-Preal-time %s:prepare-agent test %1$s:report -Dtest=%s".formatted(JACOCO, PASSING));

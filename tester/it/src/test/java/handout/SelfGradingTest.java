@@ -78,6 +78,22 @@ class SelfGradingTest {
     assertThat(refusal.err()).contains("\"given\": [\"raft\"]");
   }
 
+  /** The kit compares the operations that the servers apply, so this makes that check throw. */
+  @Test
+  void anUndecidedRunCostsNoPointsButIsNotAPass() throws IOException {
+    HandoutCopy handout = original.copy("undecided").withJvmCaches().withReference();
+    edit(
+        handout,
+        "src/main/java/rsm/Op.java",
+        "{}",
+        "{ @Override public boolean equals(Object other) { throw new IllegalStateException(); } }");
+
+    Output graded = handout.run("./lab J=1 grade -run 4B");
+
+    assertThat(graded.rows()).anyMatch(row -> row.startsWith("4B UNDECIDED 6 of 6"));
+    assertThat(graded.status()).isEqualTo(3);
+  }
+
   @Test
   void stopsAtAFailingPartWithThePointsThatTheGraderGivesTheZip() throws Exception {
     HandoutCopy handout = original.copy("self grading with a bug").withJvmCaches().withReference();

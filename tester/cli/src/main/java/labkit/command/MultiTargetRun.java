@@ -16,6 +16,7 @@ import labkit.LabList;
 import labkit.ProjectLayout;
 import labkit.TestName;
 import labkit.files.WithheldTests;
+import labkit.runner.CommandResult;
 import labkit.runner.Main;
 import labkit.runner.Variable;
 import labkit.solution.KitFiles;
@@ -145,9 +146,16 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
         .toList();
   }
 
-  /** Compares as unsigned, because a native crash on Windows exits with a negative status. */
   static int worseStatus(int first, int second) {
-    return Integer.compareUnsigned(first, second) > 0 ? first : second;
+    return severity(first) > severity(second) ? first : second;
+  }
+
+  /**
+   * An undecided run ranks between a pass and a failure. Other statuses are unsigned, because a
+   * native crash on Windows exits with a negative one.
+   */
+  private static double severity(int status) {
+    return status == CommandResult.UNDECIDED.exitStatus() ? 0.5 : Integer.toUnsignedLong(status);
   }
 
   /** Skips an optional lab if the chosen solution or Raft cannot run them. */

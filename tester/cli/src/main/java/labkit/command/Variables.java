@@ -26,7 +26,7 @@ import org.apache.commons.lang3.StringUtils;
  * are meant for the kit. Other programs export some of the same names, such as {@code DEBUG=true}.
  *
  * @param typed the names of those on the command line
- * @param notes messages about settings that were ignored, or whose meaning had to be guessed
+ * @param notes messages about settings that were ignored
  */
 public record Variables(Map<String, String> values, Set<String> typed, List<String> notes) {
 
@@ -56,7 +56,8 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
     }
     new TreeSet<>(accepted.keySet()).forEach(Variables::requireKnown);
     Set<String> typed = Set.copyOf(accepted.keySet());
-    List<String> notes = new ArrayList<>(notesOnSwitches(accepted));
+    requireClearSwitches(accepted);
+    List<String> notes = new ArrayList<>();
     if (environment.containsKey(MAKE_VARIABLE_NAMES)) {
       notes.addAll(notesOnMakeOptions(environment.getOrDefault("MAKEFLAGS", ""), typed));
     }
@@ -87,18 +88,15 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
     return new Variables(Map.copyOf(accepted), typed, List.copyOf(notes));
   }
 
-  /** Any value but a form of "off" has always turned a switch on, even in {@code RACE=none}. */
-  private static List<String> notesOnSwitches(Map<String, String> typed) {
-    List<String> notes = new ArrayList<>();
+  /** A value such as the one in {@code RACE=none} could mean either. */
+  private static void requireClearSwitches(Map<String, String> typed) {
     for (String name : List.of("SIM", "RACE", "COVER", "WATCH")) {
       String value = typed.getOrDefault(name, "").strip();
       if (!value.isEmpty() && !Variable.isOn(value) && !Variable.isOff(value)) {
-        notes.add(
-            "note: treating %1$s=%2$s as %1$s=1; to turn it off, use %1$s=0"
-                .formatted(name, value));
+        throw new UsageException(
+            "%1$s=%2$s is neither on nor off; use %1$s=1 or %1$s=0".formatted(name, value));
       }
     }
-    return notes;
   }
 
   /** Make keeps flags for itself, and two of the kit's happen to be valid options of make. */

@@ -100,33 +100,20 @@ final class Console {
     currentTest = enclosingTest;
   }
 
-  synchronized void commandEnded(Result result, double elapsedSeconds) {
+  synchronized void commandEnded(CommandResult result, double elapsedSeconds) {
     println(result.name());
     printSummary(result, elapsedSeconds);
   }
 
   /** Prints the last line, which has the packages and the time. */
-  synchronized void printSummary(Result result, double elapsedSeconds) {
+  synchronized void printSummary(CommandResult result, double elapsedSeconds) {
     println(
         String.format(
             Locale.ROOT, "%s\t%s\t%.3fs", result.summary, testedPackages, elapsedSeconds));
     currentTest = null;
-    Result known = result == Result.UNDECIDED ? Result.SKIP : result; // to test2json
+    CommandResult known =
+        result == CommandResult.UNDECIDED ? CommandResult.SKIP : result; // to test2json
     writeEvent(known.name().toLowerCase(Locale.ROOT), elapsedSeconds, null);
-  }
-
-  /** The result of a whole command, with the word that {@code go test} prints before a package. */
-  enum Result {
-    PASS("ok  "),
-    FAIL("FAIL"),
-    SKIP("?   "),
-    UNDECIDED("?   ");
-
-    private final String summary;
-
-    Result(String summary) {
-      this.summary = summary;
-    }
   }
 
   /** Discards other threads' output from now on, because the process is about to exit. */

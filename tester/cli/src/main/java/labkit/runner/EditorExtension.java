@@ -13,8 +13,10 @@ import labkit.EditorClassLoader;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.TestName;
+import labkit.execution.RunEvidence;
 import labkit.execution.TestFinder;
 import labkit.execution.TestMethod;
+import labkit.runner.EditorVariables.Mode;
 import labkit.runner.RunList.Run;
 import labkit.simulator.Simulation;
 import labkit.usercode.Standalone;
@@ -32,20 +34,9 @@ import org.opentest4j.TestAbortedException;
 /**
  * Simulates the tests that an editor or Maven runs in a handout, and prints the report that make
  * would. JUnit only chooses the tests and shows their results. The handout's build/editor.args
- * turns this extension on, and it does nothing in a JVM that lacks the simulator.
+ * turns this extension on, and in real time it only refuses options and reports undecided runs.
  */
 public final class EditorExtension implements BeforeAllCallback, InvocationInterceptor {
-
-  /** The make variables that also work as environment variables or system properties here. */
-  private static final List<Variable> VARIABLES =
-      List.of(
-          Variable.SEED,
-          Variable.ONLY,
-          Variable.FAULTS,
-          Variable.TRACE,
-          Variable.VIS_ENABLE,
-          Variable.FIELD,
-          Variable.STOP);
 
   /** Fixed, so that debugging a test repeats the run that has just failed. */
   private static final String DEFAULT_SEED = "1";
@@ -68,23 +59,29 @@ public final class EditorExtension implements BeforeAllCallback, InvocationInter
       return Lab.isScriptClass(lab.testClass()) && TestName.of(test.name()).isExploration();
     }
 
-    Flags flags() {
+    Flags flags(Map<String, String> variables) {
       List<String> arguments = new ArrayList<>(List.of(lab.testClass(), "-target", lab.name()));
       arguments.add(isExploration() ? "-explore" : "-sim");
-      // An exploration chooses its own seeds and faults.
-      return Flags.parse(isExploration() ? Map.of() : variables(), arguments, Launch.DIRECT);
+      Map<String, String> values = new HashMap<>(variables);
+      if (!isExploration()) { // it chooses its own seeds
+        values.putIfAbsent(Variable.SEED.name(), DEFAULT_SEED);
+      }
+      return Flags.parse(values, arguments, Launch.DIRECT);
     }
   }
 
   /** Lets the simulator initialize the classes, before JUnit creates an instance of the test. */
   @Override
   public void beforeAll(ExtensionContext context) throws IOException, Worker.RefusedException {
+    Map<String, String> variables = isInHandout() ? variables() : Map.of();
     Class<?> type = context.getRequiredTestClass();
     for (Method method :
         ReflectionSupport.findMethods(type, _ -> true, HierarchyTraversalMode.TOP_DOWN)) {
       Optional<Located> found = locate(type, method);
       if (found.isPresent()) {
-        WORKER.load(found.get().flags().workerSetup());
+        // An exploration would refuse a seed that is meant for the class's other tests.
+        Located test = found.get();
+        WORKER.load(test.flags(test.isExploration() ? Map.of() : variables).workerSetup());
         return;
       }
     }
@@ -98,7 +95,7 @@ public final class EditorExtension implements BeforeAllCallback, InvocationInter
       throws Throwable {
     Optional<Located> simulated = simulated(context);
     if (simulated.isEmpty()) {
-      invocation.proceed();
+      runWithJUnit(invocation);
       return;
     }
     invocation.skip();
@@ -107,6 +104,18 @@ public final class EditorExtension implements BeforeAllCallback, InvocationInter
       skipExploration(simulated.get());
     } else {
       simulate(simulated.get());
+    }
+  }
+
+  private static void runWithJUnit(Invocation<Void> invocation) throws Throwable {
+    try {
+      invocation.proceed();
+    } catch (TestAbortedException aborted) {
+      Optional<String> why = RunEvidence.collect().undecidedCheck().filter(_ -> isInHandout());
+      if (why.isPresent()) {
+        throw undecided(why.get());
+      }
+      throw aborted;
     }
   }
 
@@ -156,9 +165,7 @@ public final class EditorExtension implements BeforeAllCallback, InvocationInter
 
   /** Empty if this JVM does not simulate, or if no lab has the test. */
   private static Optional<Located> locate(Class<?> type, Method method) throws IOException {
-    if (System.getProperty(EditorClassLoader.SOLUTION_PROPERTY) == null
-        || Standalone.isOn()
-        || !Simulation.isAvailable()) {
+    if (!isInHandout() || !Simulation.isAvailable()) {
       return Optional.empty();
     }
     List<Lab> labs = Lab.all(ProjectLayout.CURRENT);
@@ -178,20 +185,24 @@ public final class EditorExtension implements BeforeAllCallback, InvocationInter
         .findFirst();
   }
 
+  /** Whether this JVM runs a handout's tests, rather than a project that uses the simulator. */
+  private static boolean isInHandout() {
+    return System.getProperty(EditorClassLoader.SOLUTION_PROPERTY) != null && !Standalone.isOn();
+  }
+
   private static Map<String, String> variables() {
-    Map<String, String> values = new HashMap<>(Map.of(Variable.SEED.name(), DEFAULT_SEED));
-    for (Variable variable : VARIABLES) {
-      String value = System.getProperty(variable.name(), System.getenv(variable.name()));
-      if (value != null && !value.isBlank()) {
-        values.put(variable.name(), value);
-      }
-    }
-    return values;
+    return EditorVariables.ofThisJvm()
+        .honored(Simulation.isAvailable() ? Mode.SIMULATED : Mode.REAL_TIME);
+  }
+
+  /** JUnit has no such result, and Maven would take an aborted test for a success. */
+  private static ReportedFailure undecided(String why) {
+    return new ReportedFailure("undecided, which does not mean that your code is wrong: " + why);
   }
 
   private static void simulate(Located located)
       throws Worker.RefusedException, InterruptedException {
-    Flags flags = located.flags();
+    Flags flags = located.flags(variables());
     List<TestMethod> tests = List.of(located.test);
     Run run = new Run(located.test.name(), flags.explore ? 1 : flags.seed);
     Reporter reporter =
@@ -209,8 +220,7 @@ public final class EditorExtension implements BeforeAllCallback, InvocationInter
     switch (result.kind()) {
       case PASSED -> {}
       case SKIPPED -> throw new TestAbortedException(result.skipReason());
-      case UNDECIDED ->
-          throw new TestAbortedException("undecided: " + result.whyUndecided().orElseThrow());
+      case UNDECIDED -> throw undecided(result.whyUndecided().orElseThrow());
       case FAILED, WORKER_EXITED -> throw new ReportedFailure(result.requireFailure().reason());
     }
   }

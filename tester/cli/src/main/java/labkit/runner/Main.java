@@ -15,7 +15,7 @@ import labkit.workers.Worker;
  * worker processes, so a solution cannot tamper with the report.
  *
  * <p>Exits with 0 if all tests passed, 1 if one failed or none ran, 2 for a usage error or timeout,
- * and 128 + n after signal n.
+ * 3 if none failed but one is undecided, and 128 + n after signal n.
  */
 public final class Main {
 

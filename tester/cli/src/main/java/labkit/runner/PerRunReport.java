@@ -188,6 +188,7 @@ final class PerRunReport extends Reporter {
     double seconds =
         ranToCompletion ? result.time().toNanos() / 1e9 : secondsSince(runningSinceNanos);
     totalRunSeconds += seconds;
+    countFinishedRun();
     boolean isDisabled = disabledTests.contains(endedRun.test());
     if (!isDisabled) {
       outcomes.add(result.kind());

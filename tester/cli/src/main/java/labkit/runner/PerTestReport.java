@@ -73,6 +73,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
     }
     tally(run).addResult(run.seed(), result);
     long start = Objects.requireNonNull(runStartNanos.remove(run), "it had not started");
+    countFinishedRun();
     outcomes.add(result.kind());
     hasFailed |= result.isFailure();
     onResult(run, result, secondsSince(start));
@@ -148,7 +149,7 @@ abstract sealed class PerTestReport extends Reporter permits SweepReport, Explor
   @Override
   synchronized void commandEnded() {
     isFinished = true;
-    // A test that never ran did not pass.
+    // Each test's summary says how many of its runs are missing.
     hasFailed |= !unreported.isEmpty() || outcomes.isEmpty();
     reportRemaining();
     Screen.wrap(closingNote().stream().toList(), columns()).forEach(this::println);

@@ -25,6 +25,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   // Guarded by this.
   long startNanos = System.nanoTime();
   boolean hasFailed;
+  private long unfinishedRuns;
   private final Set<String> slowTests = new HashSet<>();
 
   /** How runs have ended. A disabled test does not count as skipped. */
@@ -47,6 +48,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   /** Called before the first test. An empty selection fails the command. */
   synchronized void commandStarted(Suite suite) {
     startNanos = System.nanoTime();
+    unfinishedRuns = RunList.of(flags, suite).size();
     console.commandStarted();
     suite.notes().forEach(this::println);
     if (suite.selected().isEmpty()) {
@@ -62,12 +64,17 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   final synchronized void printList(List<String> tests) {
     console.commandStarted();
     tests.forEach(console::println);
-    console.printSummary(Console.Result.PASS, secondsSince(startNanos)); // just the "ok" line
+    console.printSummary(CommandResult.PASS, secondsSince(startNanos)); // just the "ok" line
   }
 
   abstract void runStarted(Run run);
 
   abstract void runEnded(Run run, TaskResult result);
+
+  /** A subclass calls this for each result that it reports. */
+  final synchronized void countFinishedRun() {
+    unfinishedRuns--;
+  }
 
   /** Whether the command should stop after this result, which has already been reported. */
   abstract boolean shouldStopAfter(TaskResult result);
@@ -102,20 +109,19 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     return hasFailed;
   }
 
-  /** Prints the first of these that holds for any run: FAIL, UNDECIDED, PASS or SKIP. */
+  /** Fails the command unless every selected run has finished, and prints its result. */
   final synchronized void printResult(double seconds) {
     progressLine.clear();
+    if (unfinishedRuns > 0 && !hasFailed) {
+      hasFailed = true;
+      console.println("runs that did not finish: " + unfinishedRuns);
+    }
     console.commandEnded(result(), seconds);
   }
 
-  private Console.Result result() {
-    if (hasFailed) {
-      return Console.Result.FAIL;
-    }
-    if (outcomes.contains(TaskResult.Kind.UNDECIDED)) {
-      return Console.Result.UNDECIDED;
-    }
-    return outcomes.contains(TaskResult.Kind.PASSED) ? Console.Result.PASS : Console.Result.SKIP;
+  /** Final once {@link #commandEnded} has been called. */
+  final synchronized CommandResult result() {
+    return hasFailed ? CommandResult.FAIL : CommandResult.of(outcomes);
   }
 
   /** Shows what the command is doing, on a terminal only. */

@@ -85,7 +85,7 @@ final class RunShutdown implements ExitDetector.Listener {
     if (status <= EXIT_TIMEOUT) { // higher statuses mean a signal
       beforeExit.run();
     }
-    return status != 0 ? status : reporter.hasFailed() ? EXIT_FAILED : 0;
+    return status != 0 ? status : reporter.result().exitStatus();
   }
 
   /** Halts, unless the running test reports in time for the main thread to finish normally. */

@@ -3,6 +3,8 @@ package labkit.runner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,7 +37,7 @@ public final class WatchRound {
   private final Map<String, Long> failedBefore;
   private final WatchScreen screen;
   private final Map<String, Long> failedNow = new LinkedHashMap<>();
-  private final Set<String> passed = new HashSet<>();
+  private final Map<String, Set<TaskResult.Kind>> outcomesByTest = new HashMap<>();
   private final Runner runner;
   private final Worker.Listener listener = new WorkerListener();
   private Program program;
@@ -93,8 +95,13 @@ public final class WatchRound {
       }
       screen.showProgress(i + 1, runs.size());
     }
-    passed.removeAll(failedNow.keySet());
-    screen.showSummary(passed.size());
+    long passedCount =
+        outcomesByTest.values().stream()
+            .filter(outcomes -> CommandResult.of(outcomes) == CommandResult.PASS)
+            .count();
+    Set<TaskResult.Kind> all = EnumSet.noneOf(TaskResult.Kind.class);
+    outcomesByTest.values().forEach(all::addAll);
+    screen.showSummary(CommandResult.of(all), passedCount);
   }
 
   /** Earlier failures first, then every test with the first seed, then the second, and so on. */
@@ -123,8 +130,8 @@ public final class WatchRound {
     startNanos = System.nanoTime();
     TaskResult result = runner.run(requests.of(program, run), listener).result();
     report.runEnded(run, result);
+    outcomesByTest.computeIfAbsent(run.test(), _ -> new HashSet<>()).add(result.kind());
     if (!result.isFailure()) {
-      passed.add(run.test());
       return;
     }
     // Explaining a failure takes time, so later runs skip it.
@@ -140,7 +147,7 @@ public final class WatchRound {
   public Map<String, Long> failedSeeds() {
     Map<String, Long> all = new LinkedHashMap<>(failedNow);
     failedBefore.forEach((test, seed) -> {
-      if (!passed.contains(test)) {
+      if (!outcomesByTest.containsKey(test)) {
         all.putIfAbsent(test, seed);
       }
     });

@@ -127,9 +127,8 @@ public final class WatchScreen {
     print("A file changed; restarting.\n");
   }
 
-  synchronized void showSummary(int passedCount) {
+  synchronized void showSummary(CommandResult verdict, long passedCount) {
     double seconds = Duration.ofNanos(System.nanoTime() - startNanos).toMillis() / 1e3;
-    String verdict = failedTests.isEmpty() ? "PASS" : "FAIL";
     String failures =
         failedTests.isEmpty()
             ? ""

@@ -19,4 +19,12 @@ class MultiTargetRunTest {
     assertThat(MultiTargetRun.worseStatus(1, 2)).isEqualTo(2);
     assertThat(MultiTargetRun.worseStatus(1, 0)).isEqualTo(1);
   }
+
+  @Test
+  void anUndecidedLabHidesNoFailure() {
+    assertThat(MultiTargetRun.worseStatus(3, 1)).isEqualTo(1);
+    assertThat(MultiTargetRun.worseStatus(2, 3)).isEqualTo(2);
+    assertThat(MultiTargetRun.worseStatus(3, 0)).isEqualTo(3);
+    assertThat(MultiTargetRun.worseStatus(0, 3)).isEqualTo(3);
+  }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Command-line variables are used or rejected, and other programs' exports are ignored. */
 class VariablesTest {
@@ -156,12 +157,13 @@ class VariablesTest {
     assertThat(variables.get("RUN")).contains("-run 4A");
   }
 
-  @Test
-  void notesASwitchWithAnUnclearValue() {
-    assertThat(Variables.of(Map.of("RACE", "none", "SIM", "yes"), Map.of()).notes())
-        .singleElement()
-        .asString()
-        .contains("RACE=none as RACE=1");
+  @ParameterizedTest
+  @ValueSource(strings = {"SIM", "RACE", "COVER", "WATCH"})
+  void refusesASwitchThatIsNeitherOnNorOff(String name) {
+    assertThatThrownBy(() -> Variables.of(Map.of(name, "none"), Map.of()))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContainingAll(name + "=none", name + "=1", name + "=0");
+    assertThat(Variables.of(Map.of(name, "yes"), Map.of()).isOn(name)).isTrue();
   }
 
   @ParameterizedTest

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -178,6 +179,8 @@ public final class Pool {
       Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException e) {
       onError.accept(e);
+    } catch (Error e) {
+      onError.accept(new ExecutionException(e)); // such as running out of memory
     }
   }
 

@@ -150,4 +150,16 @@ class PoolTest {
 
     assertThat(done).contains("java.io.IOException: full", "finishes ada");
   }
+
+  @Test
+  void reportsAThreadThatDiesOfAnError() throws Exception {
+    Job dies =
+        _ -> {
+          throw new NoClassDefFoundError("Missing");
+        };
+
+    pool.run(List.of(dies), 1);
+
+    assertThat(done).singleElement().asString().contains("NoClassDefFoundError: Missing");
+  }
 }

@@ -2,6 +2,7 @@ package labkit.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import fixtures.BrokenGuarantees;
 import fixtures.BrokenMonitors;
 import labkit.monitors.GuardedMonitors;
 import org.junit.jupiter.api.Tag;
@@ -36,8 +37,16 @@ class MonitorFailureTest {
   void aSweepCountsTheRunsThatCouldNotGetTargetedFaults() {
     Printed.simulate(
             BrokenMonitors.class, "-monitors", "attack", "-seeds", "1-2", "-run", "TestPasses")
-        .assertPasses()
+        .assertExitsWith(3)
         .contains("0 passed  2 undecided", "NullPointerException", "\nUNDECIDED\n")
         .doesNotContain("FAIL");
+  }
+
+  @Test
+  void aCrashInTheChecksOfRaftsGuaranteesFailsNoRunAndHidesNoViolation() {
+    Printed.simulate(BrokenGuarantees.class)
+        .assertFails()
+        .contains("--- UNDECIDED: TestTortureCrashes", "IndexOutOfBoundsException")
+        .contains("--- FAIL: TestTortureViolatesFirst", "but S0 had applied");
   }
 }

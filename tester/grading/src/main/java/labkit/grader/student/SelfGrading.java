@@ -67,8 +67,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SelfGrading {
 
-  private static final int EXIT_FAILED = 1;
-
   private final Request request;
   private final SpareWorker spare;
   private final HandoutCourse course;
@@ -262,7 +260,7 @@ final class SelfGrading {
             .write(code.classes(), _ -> true)
             .forEach(System.out::println);
       }
-      return !isComplete ? EXIT_INTERRUPTED : standing.hasPassed() ? 0 : EXIT_FAILED;
+      return !isComplete ? EXIT_INTERRUPTED : standing.commandResult().exitStatus();
     } catch (IOException | UncheckedIOException e) {
       throw stoppedBy(e);
     }

@@ -17,6 +17,7 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Audit;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.runner.CommandResult;
 
 /**
  * What is known about a student's working copy.
@@ -156,5 +157,14 @@ record Standing(
     return isRunnable()
         && firstPartNotPassed().isEmpty()
         && audits.apply().status() == Status.GRADED;
+  }
+
+  CommandResult commandResult() {
+    if (!hasPassed()) {
+      return CommandResult.FAIL;
+    }
+    return parts.stream().filter(this::isGraded).anyMatch(this::isUndecided)
+        ? CommandResult.UNDECIDED
+        : CommandResult.PASS;
   }
 }
