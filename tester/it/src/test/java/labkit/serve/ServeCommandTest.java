@@ -1,9 +1,12 @@
 package labkit.serve;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,6 +102,10 @@ class ServeCommandTest {
     assertThat(put(0, "hello", 0).status()).isIn(200, 504);
     await().atMost(Duration.ofMinutes(1)).until(() -> get(1).equals("hello"));
     assertFolderStaysLockedAfterGarbageCollection(terminal.expect("0: pid (\\d+),").group(1));
+    URI printed = URI.create(terminal.expect("0: pid \\d+, (\\S+),").group(1));
+    assertThat(printed.toURL().openConnection(Proxy.NO_PROXY).getInputStream())
+        .asString(UTF_8)
+        .contains("\"replica\":0");
 
     MatchResult leader = terminal.expect(LEADER);
     int killed = Integer.parseInt(leader.group(1));

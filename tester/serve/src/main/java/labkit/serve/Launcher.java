@@ -93,7 +93,10 @@ public final class Launcher {
     return ("Process %s at %s is not replica %s of the cluster in %s; give all replicas of a cluster"
             + " the same DATA and PORT, and each cluster its own")
         .formatted(
-            answer.status().pid(), layout.url(answer.replica()), answer.replica(), layout.data());
+            answer.status().pid(),
+            layout.statusUrl(answer.replica()),
+            answer.replica(),
+            layout.data());
   }
 
   /**
@@ -173,7 +176,7 @@ public final class Launcher {
     running.forEach((replica, process) ->
         System.out.printf(
             "Replica %s: pid %s, %s, data in %s%n",
-            replica, process.pid(), layout.url(replica), layout.folder(replica)));
+            replica, process.pid(), layout.statusUrl(replica), layout.folder(replica)));
     System.out.printf(
         """
 

@@ -33,6 +33,10 @@ public record Layout(int servers, int port, Path data) {
     return "http://" + LOOPBACK.getHostAddress() + ":" + (port + replica);
   }
 
+  String statusUrl(int replica) {
+    return url(replica) + "/status";
+  }
+
   Path folder(int replica) {
     return data.resolve("replica-" + replica);
   }

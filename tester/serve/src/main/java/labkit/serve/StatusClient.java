@@ -48,7 +48,7 @@ final class StatusClient {
     try {
       HttpURLConnection connection =
           (HttpURLConnection)
-              URI.create(layout.url(replica) + "/status").toURL().openConnection(Proxy.NO_PROXY);
+              URI.create(layout.statusUrl(replica)).toURL().openConnection(Proxy.NO_PROXY);
       connection.setInstanceFollowRedirects(false);
       connection.setConnectTimeout(TIMEOUT_MS);
       connection.setReadTimeout(TIMEOUT_MS);
