@@ -1,18 +1,18 @@
 package labkit.command;
 
+import static java.net.HttpURLConnection.HTTP_OK;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.SimpleFileServer;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import labkit.ProjectLayout;
 import labkit.UsageException;
-import labkit.files.FileTree;
 
 /**
  * {@code make timeline}: serves the timelines on the loopback address, for a browser that reaches
@@ -22,17 +22,28 @@ final class TimelineServer extends LocalServer {
 
   static final String NAME = "timeline";
 
-  private final Path newest;
+  private final TimelineList.Page newest;
 
   /** Starts the server on a free port. */
   TimelineServer(ProjectLayout project) throws IOException {
     newest =
-        newestPage(project)
+        TimelineList.of(project)
+            .newest()
             .orElseThrow(() ->
                 new UsageException(
                     "%s has no timeline yet; run a failing test, or its replay command"
                         .formatted(project.timelines())));
-    super(SimpleFileServer.createFileHandler(project.timelines().toRealPath()));
+    HttpHandler files = SimpleFileServer.createFileHandler(project.timelines().toRealPath());
+    super(exchange -> (isForList(exchange) ? list(project) : files).handle(exchange));
+  }
+
+  private static boolean isForList(HttpExchange exchange) {
+    return exchange.getRequestURI().getPath().equals(exchange.getHttpContext().getPath());
+  }
+
+  private static HttpHandler list(ProjectLayout project) throws IOException {
+    Headers headers = Headers.of("Content-Type", "text/html; charset=utf-8");
+    return HttpHandlers.of(HTTP_OK, headers, TimelineList.of(project).html());
   }
 
   /** Runs until the user ends the process. */
@@ -51,7 +62,10 @@ final class TimelineServer extends LocalServer {
     try {
       if (shell.isRemote()
           && shell.isTerminal()
-          && newestPage(project).filter(it -> it.toFile().lastModified() >= startMs).isPresent()) {
+          && TimelineList.of(project)
+              .newest()
+              .filter(it -> it.writtenMs() >= startMs)
+              .isPresent()) {
         System.err.printf(
             "note: to open the timeline in your own browser, run %s %s%n", shell.program(), NAME);
       }
@@ -60,18 +74,9 @@ final class TimelineServer extends LocalServer {
     }
   }
 
-  private static Optional<Path> newestPage(ProjectLayout project) throws IOException {
-    return FileTree.entries(project.timelines()).stream()
-        .filter(file -> file.toString().endsWith(".html"))
-        .max(Comparator.comparingLong(file -> file.toFile().lastModified()));
-  }
-
   void printAddresses(PrintStream out) {
-    String name =
-        URLEncoder.encode(newest.getFileName().toString(), StandardCharsets.UTF_8)
-            .replace("+", "%20");
     List.of(
-            "Newest timeline: " + address() + name,
+            "Newest timeline: " + address() + newest.link(),
             "All timelines:   " + address(),
             "VS Code forwards the port when you click a link. With plain SSH, first run this on your computer:",
             "  ssh -N -L %1$d:%2$s:%1$d HOST".formatted(address().getPort(), address().getHost()),

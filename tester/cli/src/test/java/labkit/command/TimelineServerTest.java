@@ -52,7 +52,11 @@ class TimelineServerTest {
           .contains("text/html", "no-store")
           .endsWith("the page");
       assertThat(get(server, "localhost", folder + "run.code.js")).endsWith("the code");
-      assertThat(get(server, "localhost", folder)).contains("old.html");
+
+      Files.setLastModifiedTime(write("<b>.html", "between"), FileTime.fromMillis(1000));
+      assertThat(get(server, "localhost", folder))
+          .containsSubsequence("\"my%20run%231.html\">my run#1<", ">&lt;b&gt;<", "\"old.html\"")
+          .doesNotContain("run.code.js");
     }
   }
 
