@@ -58,6 +58,7 @@ interface Operation {
   key: string;
   what: string;
   alias?: string;
+  request?: string;
   answer: string;
   result: 'DONE' | 'REFUSED' | 'MAYBE' | 'PENDING';
   // The page adds these.
@@ -153,6 +154,7 @@ interface ServiceData {
   knownThrough: number;
   attempts: ServiceAttempt[];
   restores: Restore[];
+  executions: { atMicros: number; server: number; index: number }[];
   findings: Finding[];
   guilty: number;
   proof: string[];
@@ -173,6 +175,8 @@ interface ServiceEntry {
   settledMicros: number;
   isCommitted: boolean;
   operation: number;
+  // The page adds this.
+  position?: number;
 }
 
 interface ServiceAttempt {
@@ -244,7 +248,14 @@ interface CodeValue {
 }
 
 /** Something that can be selected; see state/items.js. A phase's index is relative to its `server`. */
-type Item = { type: string; index: number; server: number | null; isInPassingRun?: boolean };
+type Item = {
+  type: string;
+  index: number;
+  server: number | null;
+  isInPassingRun?: boolean;
+  /** Narrows an operation down to one of the service's entries, in one server's log or else -1. */
+  entry?: { position: number; server: number };
+};
 
 /** Where the user is; see state/place.js. */
 interface Place {

@@ -116,11 +116,14 @@ final class ServerStateBuilder {
   /** Adds the entries after the snapshot to the table, and returns their ID. */
   int storeLog(LogTable table) {
     int first = Math.max(0, snapshot.maxIndex()) + 1; // an upper bound, if the index is uncertain
-    int end =
-        lastSubmitted != null && log.has(lastSubmitted.index(), lastSubmitted.term())
-            ? Math.max(lastIndex, lastSubmitted.index())
-            : lastIndex;
-    return snapshot.maxIndex() < 0 ? LogTable.EMPTY : log.store(first, end, table);
+    return snapshot.maxIndex() < 0 ? LogTable.EMPTY : log.store(first, lastEntryIndex(), table);
+  }
+
+  /** Unlike {@link #lastIndex}, this includes entries that no message has carried yet. */
+  private int lastEntryIndex() {
+    return lastSubmitted != null && log.has(lastSubmitted.index(), lastSubmitted.term())
+        ? Math.max(lastIndex, lastSubmitted.index())
+        : lastIndex;
   }
 
   /** Called after a gap in the events. If the server was down, it may have started since. */
@@ -147,10 +150,11 @@ final class ServerStateBuilder {
       case Event.Answered event -> rpc.ifPresent(it -> onAnswered(it, it.reply(event)));
       case Event.Arrived _ -> rpc.ifPresent(this::onReplyArrived);
       case ContractEvent.SnapshotCalled call -> observedSnapshots.add(call.index());
-      case Event.Accepted event -> {
-        log.put(event.index(), event.term());
-        lastSubmitted = event;
-      }
+      case Event.Accepted event -> onAccepted(event);
+      // A Raft that hides its no-op entries returns lower indexes than its RPCs have.
+      case ContractEvent.StartReturned(int _, int _, int index, int startTerm)
+          when index > lastEntryIndex() && role == ServerRole.LEADER && startTerm == term ->
+          onAccepted(new Event.Accepted(me, index, startTerm));
       case Event.StateObserved event when role != ServerRole.DOWN -> onObserved(event);
       case Event.SnapshotTaken(int _, int index, int bytes) -> {
         snapshotIndexBySize.put(bytes, index);
@@ -170,6 +174,11 @@ final class ServerStateBuilder {
       }
       default -> {}
     }
+  }
+
+  private void onAccepted(Event.Accepted event) {
+    log.put(event.index(), event.term());
+    lastSubmitted = event;
   }
 
   private void onStarted(long nanos) {

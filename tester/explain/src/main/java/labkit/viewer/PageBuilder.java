@@ -133,6 +133,7 @@ record PageBuilder(Timeline timeline, PageServers servers, int maxEvents) {
         EventFormatter.shortenKey(called.key()),
         OneLine.of(names.describeCall(called)),
         names.aliasOf(called).orElse(null),
+        called.request() instanceof RecordValue request ? OneLine.of(request.toString()) : null,
         OneLine.of(call.result().map(answer).orElse("")),
         call.result().map(it -> it.answer().name()).orElse("PENDING"));
   }

@@ -134,6 +134,7 @@ public record PageData(
    * @param key empty if it has none
    * @param what the call, such as {@code Put("a", version 4)}
    * @param alias what the test's messages call it, if a script has given it another name
+   * @param request the argument of submit(), as the solution's code sees it
    * @param answer its result as text; empty if there was none
    * @param result the name of its {@link Event.Answer}, or PENDING
    */
@@ -148,6 +149,7 @@ public record PageData(
       String key,
       String what,
       @Nullable String alias,
+      @Nullable String request,
       String answer,
       String result) {}
 

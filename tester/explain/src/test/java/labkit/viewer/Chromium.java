@@ -168,6 +168,19 @@ final class Chromium implements AutoCloseable {
     navigate(() -> send("Page.reload", Map.of()));
   }
 
+  /** Presses the browser's button for "back" or "forward", which must stay within the page. */
+  void traverseHistory(String direction) {
+    evaluate(
+        """
+        new Promise((done) => {
+          addEventListener('popstate', () => done(), { once: true });
+          history.%s();
+        })
+        """
+            .formatted(direction));
+    frame();
+  }
+
   void closePage() {
     if (session != null) {
       send("Page.close", Map.of());

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.script.Action;
 import labkit.timeline.LogCommands;
@@ -63,6 +64,15 @@ class ClusterDataTest {
     assertThat(finalLog(cluster, 1)).containsExactly(new Entries(1, 1, 1));
     assertThat(cluster.commands().getFirst().entries())
         .containsExactly(new LogCommands.Entry(1, 1, "x"), new LogCommands.Entry(2, 1, "unsent"));
+  }
+
+  @Test
+  void aSubmitAddsItsEntryOnlyWhenStartReturns() {
+    SyntheticRun run = new SyntheticRun().start(2).appendEntries(0, 1, 1, 0, 1, 0).accept(1, 1);
+    run.add(new ContractEvent.SubmitCalled(0, 1, "x"));
+    assertThat(finalLog(cluster(run), 0)).containsExactly(new Entries(1, 1, 1));
+    run.add(new ContractEvent.StartReturned(0, 1, 2, 1));
+    assertThat(finalLog(cluster(run), 0)).containsExactly(new Entries(1, 2, 1));
   }
 
   @Test

@@ -8,7 +8,8 @@ import java.util.Random;
 
 /**
  * Clicks and presses keys at random on the open page. After each gesture, the views must agree on
- * the moment, and after each step of a few gestures, a reload must give the same screen.
+ * the moment. After each step of a few gestures, Back must undo each one that has moved, and a
+ * reload must give the same screen.
  *
  * <p>It leaves alone the display settings, such as filters, which are not part of the place.
  */
@@ -84,11 +85,39 @@ final class RandomWalk {
       })()
       """;
 
+  /** One control of each kind that is on the screen, except those that play, export or present. */
+  private static final String KINDS_OF_CONTROL =
+      """
+      [...new Set([...document.querySelectorAll('#app :is(button, canvas, #scrubber, [role=button], td[data-operation])')]
+        .filter((it) => it.checkVisibility())
+        .filter((it) => !it.matches('#play, #present, #copy, #svg, #export-storyboard, #save-with-code'))
+        .map((it) => it.id ? '#' + it.id
+          : `#${it.closest('[id]').id} ${it.localName}${it.getAttributeNames()
+              .filter((name) => name.startsWith('data-')).map((name) => `[${name}]`).join('')}`))]
+      """;
+
+  /** What a click at a point would select, in the form of {@link #SELECTION}; empty if nothing. */
+  private static final String CLICKED_ITEM =
+      """
+      (({ server, message, operation } = {}) =>
+        server ? 'role ' + server : message ? 'message ' + message : operation ? 'operation ' + operation : ''
+      )(document.elementFromPoint(%s, %s).closest('[data-server], [data-message], [data-operation]')?.dataset)
+      """;
+
+  private static final String SELECTION =
+      "`${page.selected?.type} ${page.selected?.server ?? page.selected?.index}`";
+
   private static final String PLACE_WITHOUT_VIEW = "JSON.stringify({ ...page.place, view: null })";
 
   private final Chromium browser;
   private final Random random;
   private final List<String> gestures = new ArrayList<>();
+
+  /** The address before each gesture of this step that has moved. */
+  private final List<String> departures = new ArrayList<>();
+
+  /** If the latest move was a key press, that key and its view. Back undoes its repeats with it. */
+  private String movingKey = "";
 
   private RandomWalk(Chromium browser, long seed) {
     this.browser = browser;
@@ -102,6 +131,19 @@ final class RandomWalk {
     }
   }
 
+  /** Clicks each kind of control in the current view once, and goes Back if that has moved. */
+  static void checkEveryControl(Chromium browser) {
+    RandomWalk walk = new RandomWalk(browser, /* seed= */ 0);
+    for (String control : browser.strings(KINDS_OF_CONTROL)) {
+      List<String> targets = browser.strings(TARGETS.formatted(control, 0.4, 0.5));
+      if (!targets.isEmpty()) {
+        walk.click(targets.getLast());
+        browser.evaluate("document.querySelector('dialog[open]')?.close()");
+        walk.goBack();
+      }
+    }
+  }
+
   private void step() {
     for (int i = random.nextInt(MAX_GESTURES_PER_STEP); i >= 0; i--) {
       switch (random.nextInt(5)) {
@@ -109,18 +151,54 @@ final class RandomWalk {
         case 1 -> press(pick(KEYS));
         default -> click();
       }
-      browser.await("page.isAddressCurrent()");
       List<String> moments = browser.strings(MOMENTS);
       assertThat(moments).as("the moments after %s", gestures).containsOnly(moments.getFirst());
       assertThat(browser.problems()).as("the errors after %s", gestures).isEmpty();
     }
     List<String> screen = browser.strings(SCREEN);
+    for (int moves = goBack(); moves > 0; moves--) {
+      browser.traverseHistory("forward");
+    }
     browser.reload();
     browser.frame();
     gestures.add("reload");
     assertThat(browser.strings(SCREEN))
         .as("the screen after %s", gestures)
         .containsExactlyElementsOf(screen);
+  }
+
+  /** Undoes this step's moves, and returns how many there were. */
+  private int goBack() {
+    int moves = departures.size();
+    while (!departures.isEmpty()) {
+      gestures.add("Back");
+      assertThat(browser.number("navigation.currentEntry.index"))
+          .as("the entries of this page before %s", gestures)
+          .isPositive();
+      browser.traverseHistory("back");
+      assertThat(address()).as("the place after %s", gestures).isEqualTo(departures.removeLast());
+    }
+    movingKey = "";
+    return moves;
+  }
+
+  private String address() {
+    return browser.text("page.address");
+  }
+
+  /** {@code key} is empty for a click. */
+  private void perform(String key, Runnable gesture) {
+    String departure = address();
+    boolean isRepeat = !key.isEmpty() && key.equals(movingKey);
+    gesture.run();
+    browser.await("page.isAddressCurrent()");
+    if (!isRepeat) {
+      boolean hasMoved = !address().equals(departure);
+      movingKey = hasMoved ? key : "";
+      if (hasMoved) {
+        departures.add(departure);
+      }
+    }
   }
 
   private void switchViews() {
@@ -133,7 +211,12 @@ final class RandomWalk {
 
   private void press(String key) {
     gestures.add(key);
-    browser.press(key);
+    double before = browser.number("page.cursor.micros");
+    perform(key + browser.text("page.place.view"), () -> browser.press(key));
+    int direction = key.equals("]") ? 1 : key.equals("[") ? -1 : 0;
+    assertThat(direction * Math.round(browser.number("page.cursor.micros") - before))
+        .as("how far the clock moved in the key's direction, after %s", gestures)
+        .isNotNegative();
   }
 
   private void click() {
@@ -145,10 +228,17 @@ final class RandomWalk {
               TARGETS.formatted(pick(CONTROLS), random.nextDouble(0.1, 1), random.nextDouble()));
     }
     if (!targets.isEmpty()) {
-      String target = pick(targets);
-      gestures.add("click at " + target);
-      String[] parts = target.split(" ", 3);
-      browser.click(Double.parseDouble(parts[0]), Double.parseDouble(parts[1]));
+      click(pick(targets));
+    }
+  }
+
+  private void click(String target) {
+    gestures.add("click at " + target);
+    String[] point = target.split(" ", 3);
+    String item = browser.text(CLICKED_ITEM.formatted(point[0], point[1]));
+    perform("", () -> browser.click(Double.parseDouble(point[0]), Double.parseDouble(point[1])));
+    if (!item.isEmpty()) {
+      assertThat(browser.text(SELECTION)).as("the selection after %s", gestures).isEqualTo(item);
     }
   }
 

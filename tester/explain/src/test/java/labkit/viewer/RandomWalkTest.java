@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,5 +32,16 @@ class RandomWalkTest extends BrowserTest {
   void viewsAgreeAndReloadGivesTheSameScreen(PageData page) throws IOException {
     browser().open(write(page), WIDTH, HEIGHT);
     RandomWalk.check(browser(), /* seed= */ page.endMicros());
+  }
+
+  @Test
+  void backUndoesEveryControlThatMovesEvenFromACopiedAddress() throws IOException {
+    open(ScriptedRuns.passed(ScriptedRuns.story("Why?")), "view=cluster&t=0.2", WIDTH, HEIGHT);
+    RandomWalk.checkEveryControl(browser());
+    PageData staleRead = ServiceRun.staleAfterSnapshot().page();
+    for (String view : List.of("cluster", "timeline")) {
+      open(staleRead, "view=" + view, WIDTH, HEIGHT);
+      RandomWalk.checkEveryControl(browser());
+    }
   }
 }

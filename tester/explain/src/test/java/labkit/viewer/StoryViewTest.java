@@ -112,6 +112,30 @@ class StoryViewTest extends BrowserTest {
   }
 
   @Test
+  void aSubmitHasNoEntryUntilSomethingShowsThatItGotOne() throws IOException {
+    ServiceRun service = new ServiceRun();
+    service.callPut(0, "a", 0);
+    service.run.appendEntries(0, 1, 1, 0, 0, 0).accept(1, 1).at(1);
+    service.deliver(0, 0, ServiceRun.put("a", 0));
+    service.run.at(2);
+    service.append(0, 1, 1, 1, ServiceRun.put("a", 0));
+
+    open(service.page(), "view=cluster&t=1.5", 1280, 720);
+    assertThat(count("#log-grid td.entry")).isZero();
+    assertThat(texts("#calls em")).containsExactly("→ waiting…");
+    press("End");
+    assertThat(texts("#calls em")).containsExactly("→ waiting at index 1…");
+  }
+
+  @Test
+  void aFindingLeavesRoomForTheClusterOnALaptop() throws IOException {
+    open(ServiceRun.retriedPut(Event.Answer.REFUSED, "ErrVersion").page(), "", 1366, 650);
+    assertThat(number(element("ring") + ".getBoundingClientRect().height")).isGreaterThan(150);
+    assertThat(number(element("story-body") + ".scrollHeight"))
+        .isEqualTo(number(element("story-body") + ".clientHeight"));
+  }
+
+  @Test
   void aSavedHistoryShowsItsProofAlone() throws IOException {
     HistoryPage history = new HistoryPage();
     history.add(1, Labels.called(0, 0, "k", "Put(<img src=x>)"));

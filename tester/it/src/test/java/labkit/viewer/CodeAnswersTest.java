@@ -90,6 +90,14 @@ class CodeAnswersTest extends BrowserTest {
                       break;
                     default:
                   }
+                  do {
+                    if (limit < 1 || key.isEmpty()) {
+                      break; // not taken
+                    }
+                    if (limit > 1 || key.isEmpty()) {
+                      break; // taken
+                    }
+                  } while (isOpen.get());
                   numbers.set(0, -1);
                   tickets.take();
                 }
@@ -205,8 +213,10 @@ class CodeAnswersTest extends BrowserTest {
   }
 
   @Test
-  void neverCallsABreakSkippedThatAConditionHasJumpedOver() {
-    assertThat(text(row("break;") + ".className")).doesNotContain("skipped");
+  void marksABreakAsRunIfItsConditionHasJumpedOverIt() {
+    assertThat(text(row("break;") + ".className")).contains("ran");
+    assertThat(text(row("break; // not taken") + ".className")).doesNotContain("ran");
+    assertThat(text(row("break; // taken") + ".className")).contains("ran");
     assertThat(text(row("ticks = -3") + ".className")).contains("skipped");
   }
 
@@ -230,7 +240,7 @@ class CodeAnswersTest extends BrowserTest {
     assertThat(besides("for (int i")).contains("i = 8", "iteration 9 of 9").doesNotContain("limit");
     assertThat(besides("numbers.add(10")).contains("[size 9]");
     assertThat(besides("isOpen.getAndSet")).contains("getAndSet(true)");
-    assertThat(count("#code .loop")).isEqualTo(2);
+    assertThat(count("#code .loop")).isEqualTo(3);
   }
 
   @Test

@@ -264,15 +264,34 @@ class CodeViewTest extends BrowserTest {
             folder.resolve("hang.play"), "elect S0\nsubmit S0 lost\nexpect recovery\n");
     String delivery =
         "waiter.result.complete(waiter.id == op.id() ? new Done(value) : new WrongLeader());";
+    String signal = "synchronized (waiter.result) {\nwaiter.result.notifyAll();\n}";
+    String wait = "return result.get();";
+    String poll = "synchronized (result) {\nwhile (!result.isDone()) {\nresult.wait(100);\n}\n}\n";
     openPage(
         "hang",
-        List.of(new Patch("rsm/Rsm.java", delivery, "")),
+        List.of(
+            new Patch("rsm/Rsm.java", delivery, signal),
+            new Patch("rsm/Rsm.java", wait, poll + wait)),
         "rsm1",
         "-script",
         script.toString());
 
     assertThat(textOf("finding")).contains("submit(lost) to server 0");
     assertThat(texts("#calls .wrong")).singleElement().asString().contains("submit(lost)");
+    assertThat(textOf("story-body")).contains("In your code, its request is LedgerAdd[number=1].");
+
+    press("c");
+    assertThat(textOf("code-title")).startsWith("Rsm.submit ");
+    assertThat(textOf("code-note")).contains("this call is submit(lost)");
+
+    // The call polls, and its latest wait began long after the entry was applied.
+    press("t", "End", "c");
+    assertThat(textOf("code-enders"))
+        .doesNotContain("Waiting since", "before this wait began")
+        .contains("In this loop since", "while the thread was in this loop");
+    double endMicros = number("page.cursor.micros");
+    press("]");
+    assertThat(number("page.cursor.micros")).isEqualTo(endMicros);
   }
 
   @Test
@@ -284,6 +303,11 @@ class CodeViewTest extends BrowserTest {
     assertThat(texts("#code-starts small"))
         .filteredOn(it -> it.startsWith("KvServer.put,"))
         .hasSize(3);
+    press("t", "End");
+    browser().clickOn("#log-grid tbody tr:nth-child(2) td[data-operation]");
+    press("c");
+    assertThat(textOf("code-title")).startsWith("KvServer.doOp ").contains(" on S1 ");
+    assertThat(textOf("code-arguments")).contains("version=0");
     RandomWalk.check(browser(), /* seed= */ 4);
   }
 
@@ -327,7 +351,12 @@ class CodeViewTest extends BrowserTest {
     browser().open(posted, WIDTH, HEIGHT);
     assertThat(textOf("code-file")).contains("from another run");
 
-    browser().open(forTa, WIDTH, HEIGHT);
+    Files.writeString(ProjectLayout.codeFileOf(posted), "// Your solution's co");
+    browser().open(posted, WIDTH, HEIGHT);
+    assertThat(textOf("code-file")).contains("incomplete or damaged");
+
+    browser().open(URI.create(forTa.toUri() + "#view=code"), WIDTH, HEIGHT);
+    assertThat(text(element("code-file") + ".checkVisibility()")).isEqualTo("true");
     assertThat(isHidden("show-code")).isFalse();
     assertThat(textOf("lines")).contains(") | ");
     assertThat(textOf("code-file")).contains("contains the source code");

@@ -121,6 +121,9 @@ class PlaceTest extends BrowserTest {
     browser().open(URI.create(text("location.href").replace("run=", "run=1")), WIDTH, HEIGHT);
 
     assertThat(currentLine()).isEqualTo(FAILING_LINE);
+    assertThat(isHidden("ignored-address")).isFalse();
+    press("ArrowUp");
+    assertThat(isHidden("ignored-address")).isTrue();
   }
 
   @Test
@@ -160,7 +163,8 @@ class PlaceTest extends BrowserTest {
     traverseHistory("back", "timeline");
     assertThat(cursorMicros()).as("the cursor after Back").isEqualTo(movedMicros);
 
-    traverseHistory("back", "cluster");
+    traverseHistory("back", "timeline");
+    assertThat(cursorMicros()).as("the cursor before the keys").isEqualTo(openingMicros);
     traverseHistory("forward", "timeline");
     assertThat(cursorMicros()).as("the cursor after Forward").isEqualTo(movedMicros);
   }
@@ -202,6 +206,33 @@ class PlaceTest extends BrowserTest {
 
     press("t", "ArrowLeft", "c");
     assertThat(textOf("code-title")).contains(" on S0 ");
+  }
+
+  @Test
+  void theCodeViewShowsWhateverWasClicked() {
+    press("c");
+    String waiting = textOf("code-title");
+    press("t", "End", "c");
+    assertThat(currentLine()).as("the selected operation's line").isEqualTo(FAILING_LINE);
+
+    press("t", "v");
+    browser().clickOn("#ring [data-server='2']");
+    assertThat(texts("#ring [aria-current] .name")).containsExactly("S2");
+    press("c");
+    assertThat(textOf("code-title")).contains(" on S2 ").isNotEqualTo(waiting);
+    press("t", "t");
+    assertThat(textOf("title")).startsWith("S2: ");
+  }
+
+  @Test
+  void listsAndScrollingPanesKeepTheirKeys() {
+    String place = placeWithoutView();
+    browser().evaluate(element("speed") + ".focus()");
+    press("ArrowUp", "Home", "ArrowLeft");
+    browser().evaluate(element("story-body") + ".style.maxHeight = '10px'");
+    browser().evaluate(element("story-body") + ".focus()");
+    press("ArrowUp", "End", "Home", "PageUp");
+    assertThat(placeWithoutView()).isEqualTo(place);
   }
 
   @Test
@@ -280,6 +311,8 @@ class PlaceTest extends BrowserTest {
     RandomWalk.check(browser(), /* seed= */ 1);
     open("#view=code");
     RandomWalk.check(browser(), /* seed= */ 2);
+    open("#view=code");
+    RandomWalk.checkEveryControl(browser());
   }
 
   private static void open(String fragment) {
@@ -305,15 +338,7 @@ class PlaceTest extends BrowserTest {
 
   /** Presses Back or Forward, and waits until the page has settled in the expected view. */
   private static void traverseHistory(String direction, String expectedView) {
-    browser()
-        .evaluate(
-            """
-            new Promise((done) => {
-              addEventListener('popstate', () => done(), { once: true });
-              history.%s();
-            })
-            """
-                .formatted(direction));
+    browser().traverseHistory(direction);
     awaitPageTimers();
     assertThat(view()).as("the view after going " + direction).isEqualTo(expectedView);
   }

@@ -18,6 +18,7 @@ public record ServiceData(
     int knownThrough,
     List<Attempt> attempts,
     List<Restore> restores,
+    List<Execution> executions,
     @SerializedName("findings") List<WrongResult> wrongResults,
     int guilty,
     List<String> proof) {
@@ -80,6 +81,9 @@ public record ServiceData(
 
     public static final int UNKNOWN = -2;
   }
+
+  /** A service's doOp() returns, for the entry at this index. Only a simulation observes that. */
+  public record Execution(long atMicros, int server, int index) {}
 
   /**
    * What the monitors found wrong with an operation's result.

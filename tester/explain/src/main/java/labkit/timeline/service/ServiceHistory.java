@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.KvOperation;
 import labkit.events.OneLine;
@@ -19,6 +20,7 @@ import labkit.timeline.EventFormatter;
 import labkit.timeline.LogTable;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
+import labkit.timeline.service.ServiceData.Execution;
 import labkit.timeline.service.ServiceData.Restore;
 import labkit.timeline.service.ServiceData.WrongResult;
 
@@ -35,6 +37,7 @@ public final class ServiceHistory {
   private final RequestReader reader;
   private final ScriptedNames names = new ScriptedNames();
   private final List<Restore> restores = new ArrayList<>();
+  private final List<Execution> executions = new ArrayList<>();
 
   /** Lab 5 reuses group numbers, so a group may have several logs over time. */
   private final List<ServiceLog> logs = new ArrayList<>();
@@ -94,6 +97,8 @@ public final class ServiceHistory {
       }
       case Event.Delivered _, Event.Redelivered _ when rpc != null && rpc.request().isSnapshot() ->
           senders.putIfAbsent(new Snapshot(rpc.to(), rpc.request().lastIndex), rpc.from().number());
+      case ContractEvent.Executed it ->
+          executions.add(new Execution(entry.micros(), it.server(), it.index()));
       case Event.Started(int server) -> senders.keySet().removeIf(it -> it.receiver == server);
       case Event.StateRestored(int server, int _, int snapshotBytes) when snapshotBytes > 0 ->
           addRestore(
@@ -152,6 +157,7 @@ public final class ServiceHistory {
             .map(it -> attemptData(it, messages, entries))
             .toList(),
         restores,
+        executions,
         wrongResults,
         guilty.map(it -> it.position).orElse(NONE),
         timeline.linearizabilityViolation().stream()

@@ -7,6 +7,7 @@ import { canReach, groupsAt, indexNestedCalls } from './data/moment.js';
 import { isHistory, isScript, mainRun, readData, setMainRun } from './data/run.js';
 import { indexService } from './data/service.js';
 import { finalStep, indexSteps, steps } from './data/steps.js';
+import { addressOf } from './state/address.js';
 import { setCursor, statesInWords, stopPlaying } from './state/cursor.js';
 import { shownExecution } from './state/execution.js';
 import { shown, startFilters } from './state/filters.js';
@@ -132,6 +133,9 @@ export const viewer = {
   redraw,
   get place() {
     return currentPlace;
+  },
+  get address() {
+    return addressOf(currentPlace);
   },
   get cursor() {
     return { ...cursor, position: stepPosition(), isAtEnd: stepPosition() >= finalStep() };

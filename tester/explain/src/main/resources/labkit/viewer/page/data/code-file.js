@@ -5,7 +5,7 @@ import { element } from '../lib/dom.js';
 /**
  * The state is NONE if the run has no code, and EMBEDDED in a page that was saved with its code.
  *
- * @type {{state: 'NONE' | 'EMBEDDED' | 'LOADED' | 'MISSING' | 'OTHER_RUN', name?: string, data?: string}}
+ * @type {{state: 'NONE' | 'EMBEDDED' | 'LOADED' | 'MISSING' | 'DAMAGED' | 'OTHER_RUN', name?: string, data?: string}}
  */
 export let codeFile = { state: 'NONE' };
 
@@ -20,12 +20,13 @@ async function loadCodeFile(id) {
   const page = location.pathname.split('/').at(-1);
   const path = page.replace(/\.html?$/, '') + '.code.js';
   const script = Object.assign(document.createElement('script'), { src: './' + path });
-  await new Promise((resolve) => {
-    script.onload = script.onerror = resolve;
+  const exists = await new Promise((resolve) => {
+    script.onload = () => resolve(true);
+    script.onerror = () => resolve(false);
     document.head.append(script);
   });
   const [name, found] = [readable(path), window.timelineCode];
-  if (found === undefined) return { state: 'MISSING', name };
+  if (found === undefined) return { state: exists ? 'DAMAGED' : 'MISSING', name };
   return found.id === id
     ? { state: 'LOADED', name, data: found.data }
     : { state: 'OTHER_RUN', name };

@@ -57,6 +57,7 @@ export const follows = (before, step) =>
   trace.steps[step].position === trace.steps[before].position + 1;
 export const stepsBeside = (step) => stepsByCall(trace.steps[step].call);
 
+export const microsOfStep = (step) => trace.steps[step].micros;
 export const siteOfStep = (step) => trace.sites[siteNumber(step)];
 export const callOfStep = (step) => trace.calls[trace.steps[step].call];
 export const methodOfStep = (step) => trace.methods[siteOfStep(step).method];
@@ -165,15 +166,25 @@ export function nearestStep(step, by, matches) {
   return undefined;
 }
 
-/** The nearest other execution of a step's line, at its last step. A line may have many sites. */
-export function otherExecution(step, by) {
+/**
+ * The nearest other execution of a step's line, at its last step. A line may have many sites, and
+ * the executions of a line that waits may overlap, so they are ordered by when they end.
+ *
+ * @param micros the result is never on the wrong side of this time
+ */
+export function otherExecution(step, by, micros) {
   const { method, line } = siteOfStep(step);
-  const stepsOf = (one) => stepsBeside(one).filter((it) => isSameExecution(it, one));
-  const found = nearestStep(stepsOf(step)[0], by, (it) => {
+  return nearestStep(step, by, (it) => {
     const site = siteOfStep(it);
-    return site.method === method && site.line === line && !site.isSilent && stepsOf(it)[0] === it;
+    return (
+      site.method === method &&
+      site.line === line &&
+      by * (trace.steps[it].micros - micros) >= 0 &&
+      !isSameExecution(it, step) &&
+      stepsBeside(it).findLast((other) => isSameExecution(other, it)) === it &&
+      stepsBeside(it).some((other) => isSameExecution(other, it) && !siteOfStep(other).isSilent)
+    );
   });
-  return found === undefined ? undefined : stepsOf(found).at(-1);
 }
 
 /** If a value is an object that had been changed by then, that change. It may be OMITTED. */

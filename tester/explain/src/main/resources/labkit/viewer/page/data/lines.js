@@ -81,7 +81,8 @@ function pathThrough(step) {
 
 /**
  * By line, its `steps` on the path through a step's call. A line that has none may have the
- * `condition` that went the other way, and a step from `anotherIteration`. It also has the `loops` that
+ * `condition` that went the other way, and a step from `anotherIteration`, or else the
+ * `jump` that ran it without a step of its own. It also has the `loops` that
  * begin on it, outer ones first.
  */
 export function linesAround(step) {
@@ -99,11 +100,13 @@ export function linesAround(step) {
     const steps = path.filter(isOwn);
     // The compiler lets a condition jump straight to where a break or a continue leads.
     const isJump = /^(break|continue)\b/.test(sourceLine(step, line).trim());
-    if (isJump && steps.length === 0) continue;
+    const jump = isJump && steps.length === 0 ? jumpFor(own[0], line, path) : undefined;
+    if (isJump && steps.length === 0 && jump === undefined) continue;
     const others = steps.length > 0 ? [] : (scope.others ?? []).filter(isOwn);
     lines.set(line, {
       site: own.find((it) => !trace.sites[it].isEmpty) ?? own[0],
       steps,
+      jump,
       condition: steps.length === 0 ? conditionAgainst(own, path) : undefined,
       anotherIteration: others.findLast((it) => it < step) ?? others[0],
       isWhole: scope.isWhole,
@@ -112,6 +115,42 @@ export function linesAround(step) {
     });
   }
   return lines;
+}
+
+/** The step at which an `if` went straight to where its body, a `break` or a `continue`, leads. */
+function jumpFor(site, line, path) {
+  const test = path.findLast((it) => siteNumber(it) < site);
+  if (test === undefined || siteOfStep(test).line !== trace.sites[site - 1].line) return undefined;
+  const { exit } = trace.steps[test];
+  const isBodyOfIf = /^[\s}]*(else\s+)?if\b.*[){]\s*$/s.test(sourceLine(test));
+  if (!isBodyOfIf || exit < 0 || exit === site + 1) return undefined;
+  // The other way out may be a shortcut too, unless it leads to the next line.
+  const isOnlyShortcut = trace.sites[site + 1]?.guards.some(
+    ({ from, to }) => to === site + 1 && trace.sites[from].line === siteOfStep(test).line,
+  );
+  const loop = loopsAround(test).findLast((it) => isInLoop(siteNumber(test), it));
+  const hasLeftLoop =
+    /^\s*break\b/.test(sourceLine(test, line)) &&
+    loop !== undefined &&
+    exit > trace.sites[loop].loopEnd;
+  return isOnlyShortcut || hasLeftLoop ? test : undefined;
+}
+
+/**
+ * Where a step's call entered the innermost loop around it: the `first` step in that loop, which is
+ * undefined if the page cannot tell. The result is undefined outside a loop.
+ */
+export function stayInLoop(step) {
+  const loops = loopsAround(step).filter((it) => isInLoop(siteNumber(step), it));
+  if (loops.length === 0) return undefined;
+  const earlier = stepsBeside(step).filter((it) => it <= step);
+  const start = earlier.findLastIndex((it) => !isInLoop(siteNumber(it), loops.at(-1))) + 1;
+  const isUnbroken = (i) =>
+    i === 0 ? trace.steps[earlier[0]].position === 0 : follows(earlier[i - 1], earlier[i]);
+  // Among omitted steps, an outer loop may have left this one and entered it again.
+  const isCertain =
+    loops.length === 1 ? isUnbroken(start) : earlier.every((_, i) => i < start || isUnbroken(i));
+  return { first: isCertain ? earlier[start] : undefined };
 }
 
 /** Climbs from sites that did not run to the last branch that turned away from them. */

@@ -5,7 +5,7 @@ import { begunAt, firstAtLeast } from '../lib/lists.js';
 import { indexRange } from '../lib/text.js';
 import { ROLES, clientName } from './names.js';
 import { groupOf, isDuring, livesOf, mainRun } from './run.js';
-import { areIndexesShifted, requestsIn, snapshotSource, withUnsentEntries } from './service.js';
+import { areIndexesShifted, isHeld, requestsIn, snapshotSource } from './service.js';
 
 const TERM_COLORS = 8;
 /** @type {ServerState} */
@@ -44,7 +44,7 @@ function logAt(position) {
 function serverAt({ number, hasLog, states }, moment) {
   const state = states[lastPosition(states, moment)] ?? NO_STATE;
   const snapshot = Math.max(0, state.snapshot);
-  let log = withUnsentEntries(logAt(state.log), number, state, moment.micros);
+  let log = logAt(state.log);
   // If the RPCs are unreadable, the only entries known to exist are those that were applied.
   if (!mainRun.cluster.areLogsReadable && state.commit > snapshot) {
     log = [{ first: snapshot + 1, last: state.commit, term: 0 }];
@@ -87,6 +87,15 @@ export function groupsAt(moment) {
 }
 
 export const serversAt = (moment) => groupsAt(moment).flatMap(({ servers }) => servers);
+
+/**
+ * Whether an entry is known to exist by a moment. A request may wait for a lock before it gets one.
+ *
+ * @param {ServiceEntry} entry
+ */
+export const isAppended = (entry, moment) =>
+  entry.seenMicros <= moment.micros ||
+  groupsAt(moment).some(({ number, servers }) => number === entry.group && isHeld(entry, servers));
 
 export const canReach = ({ sides }, a, b) =>
   a.role !== 'DOWN' &&

@@ -15,16 +15,12 @@ let attemptsByOperation = new Map();
 /** @type {Map<number, Finding>} */
 let findingsByOperation = new Map();
 
-/** By leader, the attempts whose entries waited for a while before any message carried them. */
-let unsentByServer = new Map();
-
-const UNSENT_MICROS = 1000;
-
 /** Whether the service's indexes differ from the RPCs', as when Raft hides no-op entries. */
 export let areIndexesShifted = false;
 
 export function indexService() {
   const { entries, attempts, findings } = mainRun.service;
+  entries.forEach((entry, position) => (entry.position = position));
   // Then no request can be matched with an entry that was sent, and so none has a term.
   areIndexesShifted =
     entries.length > 0 &&
@@ -36,13 +32,6 @@ export function indexService() {
     ({ key }) => key,
   );
   attemptsByOperation = Map.groupBy(attempts, ({ operation }) => operation);
-  unsentByServer = Map.groupBy(
-    attempts
-      .filter(({ isMatched }) => isMatched)
-      .map((attempt) => ({ ...attempt, entry: entries[attempt.entries[0]] }))
-      .filter(({ deliveredMicros, entry }) => entry.seenMicros - deliveredMicros > UNSENT_MICROS),
-    ({ server }) => server,
-  );
   findingsByOperation = new Map(findings.map((finding) => [finding.operation, finding]));
 }
 
@@ -66,21 +55,6 @@ export function requestsIn(server, index, term) {
   const exact = all.filter((it) => term > 0 && it.term === term);
   if (exact.length > 0 || index > server.commit) return exact;
   return all.filter((it) => it.isCommitted && (it.term === 0 || term === 0));
-}
-
-/** A leader's log, plus the entries that later messages prove it to have appended by now. */
-export function withUnsentEntries(log, number, { term, snapshot }, micros) {
-  const unsent = (unsentByServer.get(number) ?? [])
-    .filter(({ deliveredMicros, entry }) => deliveredMicros <= micros && micros < entry.seenMicros)
-    .map(({ entry }) => entry)
-    .filter((entry) => entry.term === term)
-    .sort((a, b) => a.index - b.index);
-  const extended = [...log];
-  for (const { index } of unsent) {
-    const isNext = index === (extended.at(-1)?.last ?? snapshot) + 1;
-    if (isNext) extended.push({ first: index, last: index, term });
-  }
-  return extended;
 }
 
 /** The requests that were committed in place of an entry. */

@@ -68,6 +68,15 @@ export function patch(parent, ...children) {
 export const uiScale = () =>
   Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 15;
 
+const NAVIGATION_KEY = /^(Arrow|Page|Home$|End$)/;
+
+export const isNavigationKey = (key) => NAVIGATION_KEY.test(key);
+
+/** Whether a node has more content than it shows, and a scroll bar for the rest. */
+export const canScroll = (node) =>
+  /auto|scroll/.test(getComputedStyle(node).overflow) &&
+  (node.scrollHeight > node.clientHeight + 1 || node.scrollWidth > node.clientWidth + 1);
+
 /** Scrolls only the given container, just enough to show the node. */
 export function reveal(node, container) {
   const inner = node.getBoundingClientRect();

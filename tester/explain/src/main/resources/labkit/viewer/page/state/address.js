@@ -22,6 +22,7 @@ export function addressOf({ view, cursor, selected, range, isBeside, code }) {
     event: Number.isFinite(cursor.event) && cursor.event,
     step: cursor.step,
     item: selected && [selected.type, selected.index].concat(selected.server ?? []).join('.'),
+    entry: selected?.entry && `${selected.entry.position}.${selected.entry.server}`,
     from: seconds(range.fromMicros),
     to: seconds(range.toMicros),
     beside: isBeside && (selected?.isInPassingRun ? 'selected' : 'shown'),
@@ -46,14 +47,18 @@ function addressInteger(name, isValid = (_) => true) {
 export const addressedView = () =>
   ['cluster', 'timeline', trace && 'code'].find((it) => it === addressValue('view'));
 
+export const isAddressOfAnotherRun = () =>
+  ![undefined, runFingerprint()].includes(addressValue('run'));
+
 /**
- * The place in the address, without any part that this run does not have.
+ * The place in the address, without any part that this run does not have. Of another run's place,
+ * only the view and the times mean anything here.
  *
- * @returns {Place | undefined} undefined if it names no moment of this run
+ * @returns {Place | undefined} undefined if it names no moment
  */
 export function addressedPlace() {
-  const isThisRun = [undefined, runFingerprint()].includes(addressValue('run'));
-  if (!isThisRun || !Number.isFinite(addressMicros('t'))) return undefined;
+  const isThisRun = !isAddressOfAnotherRun();
+  if (!Number.isFinite(addressMicros('t'))) return undefined;
   const micros = clamp(addressMicros('t'), 0, mainRun.endMicros);
   const [from, to] = [addressMicros('from'), addressMicros('to')];
   const isBeside = panes.length > 1 && addressValue('beside') !== undefined;
@@ -61,14 +66,14 @@ export function addressedPlace() {
     {
       view: addressedView() ?? 'cluster',
       cursor: { micros: 0, event: Infinity },
-      selected: addressedItem(isBeside && addressValue('beside') === 'selected'),
+      selected: isThisRun ? addressedItem(isBeside && addressValue('beside') === 'selected') : null,
       range: openingRange(),
       isBeside,
     },
     {
       cursor: {
         micros,
-        event: addressInteger('event') ?? Infinity,
+        event: addressInteger('event', () => isThisRun) ?? Infinity,
         step: addressInteger('step', (it) => steps[it]?.atMicros === micros),
       },
       code: addressedCode(),
@@ -97,8 +102,14 @@ function addressedItem(isInPassingRun) {
       : type !== 'server' &&
         lanes.find((it) => it.kind === laneKind && it.number === server)?.phases;
   return list && Number(index) < list.length
-    ? { type, index: Number(index), server, isInPassingRun }
+    ? { type, index: Number(index), server, isInPassingRun, entry: addressedEntry() }
     : null;
+}
+
+/** @returns {Item['entry']} */
+function addressedEntry() {
+  const [, position, server] = /^(\d+)\.(-?\d+)$/.exec(addressValue('entry'))?.map(Number) ?? [];
+  return position in mainRun.service.entries ? { position, server } : undefined;
 }
 
 /** @returns {CodePlace | undefined} */

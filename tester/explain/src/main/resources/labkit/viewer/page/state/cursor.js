@@ -5,7 +5,7 @@ import { at } from '../lib/text.js';
 import { serversAt, serverFacts, serverTitle } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
 import { redraw } from './frames.js';
-import { changePlace, cursor, visit } from './place.js';
+import { changePlace, cursor } from './place.js';
 
 /** The moment at a time, after all of its events unless one is given. */
 export const momentAt = (micros, event = Infinity, step = undefined) => ({
@@ -21,12 +21,6 @@ export const setCursor = (micros, event = Infinity, step = undefined) =>
 export function jumpTo(micros, event, step) {
   stopPlaying();
   setCursor(micros, event, step);
-}
-
-/** The same for a link, which Back undoes. */
-export function visitMoment(micros, event) {
-  stopPlaying();
-  visit({ cursor: momentAt(micros, event) });
 }
 
 /** While playing: {frame, lastMillis, restMillis, isWaiting, isPastAnswer}. */

@@ -1,24 +1,18 @@
-// The execution that the Code view shows: the one that the place names, or else one at its moment.
+// The execution that the Code view shows: the one that the place names, or else the
+// selection's, or else one at the place's moment.
 
 import { firstAtLeast } from '../lib/lists.js';
 import { ABSENT, callOfStep, isStepOf, trace } from '../data/code.js';
+import { executionsOf, stepsOfMessage, stepsOfOperation } from '../data/item-steps.js';
 import { problemAt } from '../data/moment.js';
 import { isScript, mainRun } from '../data/run.js';
 import { steps } from '../data/steps.js';
 import { stopPlaying } from './cursor.js';
-import { openingMoment, placeOfStart } from './opening.js';
-import {
-  changePlace,
-  currentPlace,
-  cursor,
-  followed,
-  selected,
-  selectedParties,
-  visit,
-} from './place.js';
+import { guiltyItem, openingMoment, placeOfStart } from './opening.js';
+import { changePlace, currentPlace, cursor, selected, selectedParties } from './place.js';
 
 /** A step that is farther from a moment says little about it. */
-const NEAR_MICROS = 50_000;
+export const NEAR_MICROS = 50_000;
 
 /** These script lines only start something, whose code runs just afterward. */
 const STARTS_WORK = /^(submit|put|get|acquire|release|join|leave|recover|restart) /;
@@ -33,14 +27,40 @@ function stepsBetween(fromMicros, toMicros) {
   return Array.from({ length: firstStepFrom(toMicros + 1) - first }, (_, i) => first + i);
 }
 
-/** @returns {CodePlace | undefined} undefined if the page has no record near the moment */
+/** @returns {CodePlace | undefined} undefined if the page has no such record */
 export function shownExecution() {
   if (currentPlace.code) return currentPlace.code;
   if (!trace.isSameRun) return placeOfStart(0);
-  const start = startAtCursor();
+  const isFailure = selected?.type === 'operation' && selected.index === guiltyItem()?.index;
+  const start = !hasSubject() || (isFailure && !selected.entry) ? startAtCursor() : -1;
   if (start >= 0) return placeOfStart(start);
-  const step = stepAtCursor();
+  const step = hasSubject() ? stepOfSelection() : stepAtCursor();
   return step === undefined ? undefined : { step };
+}
+
+/** Whether the selection is something that runs code, and has begun by the cursor. */
+export function hasSubject() {
+  if (selectedParties.length === 0) return false;
+  const { type, index, entry } = selected;
+  if (type === 'message') return mainRun.messages.sentMicros[index] <= cursor.micros;
+  return type !== 'operation' || entry || mainRun.operations[index].fromMicros <= cursor.micros;
+}
+
+/** The selection's latest step by the cursor, or its first one. It is never anything else's. */
+function stepOfSelection() {
+  const micros = Math.floor(cursor.micros);
+  const latestOf = (own) => own.findLast((it) => trace.steps[it].micros <= micros) ?? own[0];
+  const { type, index, entry } = selected;
+  if (type === 'message') return latestOf(stepsOfMessage(index));
+  if (type !== 'operation') {
+    const near = stepsBetween(micros - NEAR_MICROS, micros + NEAR_MICROS);
+    return latestOf(near.filter((it) => isStepOf(it, selectedParties[0])));
+  }
+  const executions = entry ? executionsOf(mainRun.service.entries[entry.position]) : [];
+  const done = executions.filter(({ atMicros }) => atMicros < micros + START_MICROS);
+  if (done.length > 0) return (done.findLast((it) => it.server === entry.server) ?? done[0]).step;
+  const own = stepsOfOperation(index);
+  return micros - mainRun.operations[index].fromMicros < START_MICROS ? own[0] : latestOf(own);
 }
 
 /** The script line at whose end the cursor is, if any. */
@@ -63,13 +83,10 @@ function startAtCursor() {
 
 function stepAtCursor() {
   const micros = Math.floor(cursor.micros);
-  const parties = partiesAtCursor();
+  const parties = /** @type {Party[]} */ (partiesAtCursor());
   const line = lineAtCursor();
-  const { fromMicros } = mainRun.operations[followed] ?? {};
-  let entry;
-  if (line && STARTS_WORK.test(line.text)) entry = entryOf(parties.slice(0, 1), line.startMicros);
-  else if (!line && selected?.type === 'operation' && Math.abs(micros - fromMicros) < START_MICROS)
-    entry = entryOf(selectedParties, fromMicros);
+  const entry =
+    line && STARTS_WORK.test(line.text) ? entryOf(parties[0], line.startMicros) : undefined;
   if (entry !== undefined) return entry;
   const before = stepsBetween(micros - NEAR_MICROS, micros);
   return [
@@ -79,13 +96,13 @@ function stepAtCursor() {
   ].find((it) => it !== undefined);
 }
 
-/** The step at which the test called into one of these servers or clients, right after a time. */
-const entryOf = (parties, micros) =>
+/** The step at which the test called into a server or a client, right after a time. */
+const entryOf = (party, micros) =>
   stepsBetween(micros, micros + START_MICROS).find(
     (step) =>
       trace.steps[step].position === 0 &&
       callOfStep(step).caller === ABSENT &&
-      parties.some((party) => isStepOf(step, party)),
+      isStepOf(step, party),
   );
 
 /** The servers and clients that the user is most likely looking at, best first. */
@@ -93,7 +110,6 @@ function partiesAtCursor() {
   const named = [...(steps[cursor.step]?.text ?? '').matchAll(/\b([SC])(\d+)\b/g)];
   return [
     ...named.map(([, kind, it]) => ({ kind: kind === 'S' ? 'SERVER' : 'CLIENT', number: +it })),
-    ...selectedParties,
     ...(problemAt(cursor)?.servers ?? []).map((number) => ({ kind: 'SERVER', number })),
   ];
 }
@@ -105,7 +121,7 @@ function partiesAtCursor() {
  */
 export function visitCode(code) {
   stopPlaying();
-  visit({ view: 'code', code });
+  changePlace({ view: 'code', code });
 }
 
 /**
@@ -115,7 +131,7 @@ export function visitCode(code) {
  */
 export const withStep = ({ value, field, absent }, step) => ({ step, value, field, absent });
 
-/** Moves a little, without lengthening the trail. */
+/** Moves to another step, and keeps the question. */
 export function moveWithin(step, note = undefined) {
   changePlace({ code: { ...withStep(shownExecution(), step), note } });
 }

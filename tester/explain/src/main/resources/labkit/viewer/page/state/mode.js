@@ -1,20 +1,24 @@
 // What the playground adds to the page.
 
+import { mainRun } from '../data/run.js';
 import { redraw } from './frames.js';
 
 /**
  * The playground's hooks; empty in a saved file. `server`, `message` and `client` each return the
  * actions for one of these, as {label, title, run, isDisabled}. `changed` is told when the cursor
  * or the selection has changed. `advance` lets more time pass at the end of the run, and resolves
- * to whether it could.
+ * to whether it could. `name` returns the script's name.
  *
- * @type {Partial<Record<'server' | 'message' | 'client' | 'changed' | 'advance', Function>>}
+ * @type {Partial<Record<'server' | 'message' | 'client' | 'changed' | 'advance' | 'name', Function>>}
  */
 export let playground = {};
 
 export function extendWith(hooks) {
   playground = hooks;
 }
+
+/** What to call the run in an exported picture and its file. */
+export const runName = () => playground.name?.() ?? mainRun.run.test;
 
 /** The servers that the user has selected in the playground. */
 export const selectedServers = new Set();

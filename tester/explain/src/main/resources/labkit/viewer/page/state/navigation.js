@@ -11,7 +11,7 @@ import { jumpTo, setCursor, statesInWords, stopPlaying } from './cursor.js';
 import { TYPES } from './items.js';
 import { guiltyItem } from './opening.js';
 import { data, pane } from './pane.js';
-import { cursor, selected, visit } from './place.js';
+import { changePlace, cursor, selected } from './place.js';
 
 /** Where a moment lies among the steps. Between two steps, this is a fraction. */
 export function stepPosition(moment = cursor) {
@@ -49,7 +49,7 @@ export function goToProblem() {
   const { problem } = mainRun.cluster;
   if (!problem) return;
   stopPlaying();
-  visit({ cursor: momentOfStep(problem), selected: guiltyItem() ?? selected });
+  changePlace({ cursor: momentOfStep(problem), selected: guiltyItem() ?? selected });
 }
 
 export function scrubTo(position) {

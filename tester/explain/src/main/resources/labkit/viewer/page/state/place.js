@@ -31,8 +31,12 @@ export let followedAttempts = [];
 /** Its requests in the log, including any that cannot be traced to one attempt. */
 export let followedEntries = [];
 
-/** Where the user was before a move that Back undoes, until the address has caught up. */
-let departure;
+/** Whether the selection is this server, which the timeline draws as a series of roles. */
+export const isSelectedServer = (number) =>
+  selected?.type === 'role' && !selected.isInPassingRun && selected.server === number;
+
+export const isSelectedMessage = (index) =>
+  selected?.type === 'message' && !selected.isInPassingRun && selected.index === index;
 
 let leaveListener = () => {};
 
@@ -85,24 +89,12 @@ export function changed(place, changes) {
   return next;
 }
 
-/** @param {Partial<Place>} changes */
-export const changePlace = (changes) => setPlace(changed(currentPlace, changes));
-
 /**
- * Makes a move that the browser's Back button undoes.
+ * Every control moves the place with this. The trail decides which moves Back undoes together.
  *
  * @param {Partial<Place>} changes
  */
-export function visit(changes) {
-  departure ??= currentPlace;
-  changePlace(changes);
-}
-
-export function takeDeparture() {
-  const place = departure;
-  departure = undefined;
-  return place;
-}
+export const changePlace = (changes) => setPlace(changed(currentPlace, changes));
 
 /** The nearest range that the timeline can show, in whole microseconds. */
 export function rangeOf(fromMicros, toMicros) {

@@ -2,7 +2,7 @@
 
 import { oneLine, withoutEmpty } from '../lib/text.js';
 import { flightsOf, sentBy } from '../data/flights.js';
-import { problemAt } from '../data/moment.js';
+import { isAppended, problemAt } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
 import { loggedAttemptsOf } from '../data/service.js';
 import { cursor } from './place.js';
@@ -30,7 +30,8 @@ function waitingPlace(operation) {
   const waiting = loggedAttemptsOf(operation).findLast(
     (it) => it.isMatched && !it.isCopy && isPast(it.deliveredMicros) && !isOver(it.message),
   );
-  return waiting ? 'at index ' + service.entries[waiting.entries[0]].index : '';
+  const entry = service.entries[waiting?.entries[0]];
+  return entry && isAppended(entry, cursor) ? 'at index ' + entry.index : '';
 }
 
 export function answerText({ index, answer, isPending, isBlamed }) {

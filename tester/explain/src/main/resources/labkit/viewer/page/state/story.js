@@ -5,21 +5,25 @@ import { operationTitle } from '../data/names.js';
 import { blamedOperations, isScript, mainRun } from '../data/run.js';
 import { findingOf, isHeld } from '../data/service.js';
 import {
+  changePlace,
   currentView,
   cursor,
   followed,
   followedAttempts,
   followedEntries,
-  visit,
 } from './place.js';
 
-/** Opens a story at the user's request. */
-export function openStory(operation) {
-  visit({ selected: { type: 'operation', index: operation, server: null } });
+/**
+ * Selects an operation, which opens its story.
+ *
+ * @param {Item['entry']} entry the copy of its request in a log that the user has clicked, if any
+ */
+export function openStory(operation, entry = undefined) {
+  changePlace({ selected: { type: 'operation', index: operation, server: null, entry } });
   announce('Attempts of ' + operationTitle(operation));
 }
 
-export const clearSelection = () => visit({ selected: null });
+export const clearSelection = () => changePlace({ selected: null });
 
 /** The time up to which stories are told. A script that passes is a lesson, so it keeps its ending. */
 export const storyMicros = () =>

@@ -1,51 +1,80 @@
 // Keeps the place in the browser's history, so that a reload, Back and a copied address restore it.
+// Each gesture that moves the place gets an entry, whichever control it has used.
 
 import { mainRun } from '../data/run.js';
-import { addressOf, addressedPlace, addressedView } from './address.js';
+import { addressOf, addressedPlace, addressedView, isAddressOfAnotherRun } from './address.js';
 import { playback, stopPlaying } from './cursor.js';
 import { redraw } from './frames.js';
 import { playground } from './mode.js';
 import { openingPlace } from './opening.js';
-import { currentPlace, setPlace, takeDeparture } from './place.js';
+import { currentPlace, currentView, setPlace } from './place.js';
 
 /** Browsers limit how often a page may change its address, so a drag is saved once it pauses. */
 const SAVE_PAUSE_MILLIS = 100;
 
-/** The place that the current entry of the history stands for. */
+/** The place that the current entry of the history stands for, and its address. */
 let savedPlace;
+let savedAddress;
 
 /**
- * The entry with which the page opened names no moment, and stays that way. Back then returns to the
- * failure, and reloading a rewritten file shows the new one.
+ * Whether the next move leaves the current entry as it is. The entry with which the page opened
+ * therefore never names a moment, so reloading a rewritten file shows the new failure.
  */
-let isOpeningEntry = false;
+let needsNewEntry = true;
+
+/** If the latest gesture goes on when it is repeated, what it was. */
+let repeatable;
+
+/** The place that the page shows in place of one from another run. */
+let substitute;
 
 let pauseTimer;
 
 export function startTrail() {
-  addEventListener('popstate', () => mainRun && followAddress());
+  addEventListener('popstate', () => mainRun && followAddress(Boolean(playground.server)));
+  const on = (type, listener) => addEventListener(type, listener, { capture: true, passive: true });
+  // The run keeps playing until the button is released, and that is not another move.
+  on('pointerdown', () => playback || beginGesture());
+  on('click', () => beginGesture());
+  on('change', () => beginGesture());
+  on('wheel', () => beginGesture('wheel'));
+  on('keydown', ({ key }) => beginGesture(`${key} in ${currentView}`));
 }
 
-/** Goes to the place in the address, as after a reload or Back. Returns whether it has one. */
-export function followAddress() {
-  stopPlaying();
-  takeDeparture();
-  const place = addressedPlace();
-  isOpeningEntry = place === undefined;
-  savedPlace = place ?? openingPlace(addressedView());
-  setPlace(savedPlace);
-  return !isOpeningEntry;
+/** @param kind given if a series of such gestures counts as one, such as presses of an arrow key */
+function beginGesture(kind = undefined) {
+  if (!mainRun || (kind !== undefined && kind === repeatable)) return;
+  savePlace();
+  needsNewEntry = true;
+  repeatable = kind;
 }
+
+/**
+ * Goes to the place in the address, as after a reload or Back. Returns whether it has one.
+ *
+ * @param acceptsOtherRun each action in the playground makes another run, which usually shares its
+ *   past with the one before
+ */
+export function followAddress(acceptsOtherRun = false) {
+  stopPlaying();
+  const isIgnored = isAddressOfAnotherRun() && !acceptsOtherRun;
+  const place = isIgnored ? undefined : addressedPlace();
+  savedPlace = place ?? openingPlace(addressedView());
+  savedAddress = addressOf(savedPlace);
+  substitute = isIgnored && !playground.server ? savedPlace : undefined;
+  needsNewEntry = true;
+  repeatable = undefined;
+  setPlace(savedPlace);
+  return place !== undefined;
+}
+
+/** Whether the page has ignored its address, and the user has not moved since. */
+export const hasIgnoredAddress = () => currentPlace === substitute;
 
 /** Call this after each frame. */
 export function updateAddress() {
-  const departure = takeDeparture();
-  if (departure && !playground.server) {
-    savePlace(departure);
-    savePlace(currentPlace, 'pushState');
-  }
   if (playback || currentPlace === savedPlace) return;
-  if (pauseTimer === undefined) savePlace(currentPlace);
+  if (pauseTimer === undefined || needsNewEntry) savePlace();
   clearTimeout(pauseTimer);
   pauseTimer = setTimeout(() => {
     pauseTimer = undefined;
@@ -53,19 +82,15 @@ export function updateAddress() {
   }, SAVE_PAUSE_MILLIS);
 }
 
-/**
- * The playground has a single entry, because its earlier places may belong to other runs.
- *
- * @param {'replaceState' | 'pushState'} method
- */
-function savePlace(place, method = isOpeningEntry ? 'pushState' : 'replaceState') {
-  const address = addressOf(place);
-  const isSaved = address === (playground.server ? location.hash : addressOf(savedPlace));
-  savedPlace = place;
-  if (isSaved) return;
-  isOpeningEntry = false;
+function savePlace() {
+  const address = addressOf(currentPlace);
+  // The playground's first run arrives after the page has opened, and is not a move.
+  const isMove = savedPlace !== undefined && address !== savedAddress;
+  [savedPlace, savedAddress] = [currentPlace, address];
+  if (!isMove) return;
   try {
-    history[playground.server ? 'replaceState' : method](null, '', address);
+    history[needsNewEntry ? 'pushState' : 'replaceState'](null, '', address);
+    needsNewEntry = false;
   } catch {
     // Some browsers do not allow this for files, and all limit its rate.
   }

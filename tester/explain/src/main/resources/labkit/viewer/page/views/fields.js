@@ -4,7 +4,7 @@ import { closestData, html } from '../lib/dom.js';
 import { at, oneLine } from '../lib/text.js';
 import { fieldsAt, hasFields } from '../data/fields.js';
 import { mainRun } from '../data/run.js';
-import { visitMoment } from '../state/cursor.js';
+import { jumpTo } from '../state/cursor.js';
 import { cursor } from '../state/place.js';
 import { withLinksAt } from './code/mentions.js';
 
@@ -61,6 +61,6 @@ function fieldRow({ name, value, previous }, server) {
 export function goToClickedChange({ target }) {
   const { changeMicros, changeEvent } = closestData(target, '[data-change-event]');
   if (changeEvent === undefined) return false;
-  visitMoment(Number(changeMicros), Number(changeEvent));
+  jumpTo(Number(changeMicros), Number(changeEvent));
   return true;
 }

@@ -1,21 +1,20 @@
-// The panel that opens on a server, a message or a client: what is known about it, and what the
-// playground can do with it.
+// A click on a server, a message or a client selects it, and opens this panel: what is known about
+// it, and what the playground can do with it.
 
-import { clamp, element, html, namedValues } from '../lib/dom.js';
-import { following } from '../lib/lists.js';
+import { clamp, element, html, isNavigationKey, namedValues } from '../lib/dom.js';
+import { following, lastBegun } from '../lib/lists.js';
 import { at, oneLine } from '../lib/text.js';
 import { messageTitle } from '../data/flights.js';
 import { clientsAt, serversAt, serverFacts, serverTitle } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
 import { stopPlaying } from '../state/cursor.js';
 import { drawNow } from '../state/frames.js';
-import { TYPES } from '../state/items.js';
+import { TYPES, item } from '../state/items.js';
 import { playground, toggleServer } from '../state/mode.js';
 import { enter } from '../state/pane.js';
 import { panes } from '../state/panes.js';
-import { cursor, followed, onLeave } from '../state/place.js';
+import { changePlace, currentView, cursor, onLeave, selected } from '../state/place.js';
 import { callText } from '../state/progress.js';
-import { openStory } from '../state/story.js';
 import { fieldParts, goToClickedChange } from './fields.js';
 import { codeActions } from './code/links.js';
 import { withLinksAt } from './code/mentions.js';
@@ -25,9 +24,46 @@ let menuOwner = null;
 
 const MENU_TARGETS = '[data-server], [data-message], [data-client]';
 
-function openMenu(target) {
+/** The selection that the panel's own has replaced. */
+let previousSelection = null;
+
+/** The timeline draws a server as its roles, and a client as its calls. */
+function itemOf({ server, message, client }) {
+  if (message !== undefined) return item('message', Number(message));
+  if (server !== undefined) {
+    const { roles } = mainRun.servers.find(({ number }) => number === Number(server));
+    return roles.length > 0 ? item('role', lastBegun(roles, cursor.micros), Number(server)) : null;
+  }
+  const { call } = clientAtCursor(Number(client));
+  return call ? item('operation', call.index) : null;
+}
+
+const clientAtCursor = (number) => clientsAt(cursor).find((each) => each.number === number);
+
+/** The element that now stands for a server, a message or a client, in the same part of the page. */
+function findAgain(area, { server, message, client, reply }) {
+  const isSame = ({ dataset: it }) =>
+    it.server === server && it.message === message && it.client === client && it.reply === reply;
+  return [...area.querySelectorAll(MENU_TARGETS)].find(isSame);
+}
+
+function select(target) {
   stopPlaying();
-  const { server, message, client, reply } = target.dataset;
+  const dataset = { ...target.dataset };
+  const [area, bounds] = [target.closest('[id]'), target.getBoundingClientRect()];
+  previousSelection = selected;
+  changePlace({ selected: itemOf(dataset) });
+  if (currentView === 'timeline') return; // it has a panel of its own
+  // Opening or closing a story rearranges the page.
+  drawNow();
+  const owner = findAgain(area, dataset);
+  const isShown = owner?.checkVisibility();
+  openMenu(isShown ? owner : target, dataset, isShown ? owner.getBoundingClientRect() : bounds);
+}
+
+/** @param {DOMStringMap} subject */
+function openMenu(owner, subject, anchor) {
+  const { server, message, client, reply } = subject;
   let content;
   if (server !== undefined) content = serverMenu(Number(server));
   else if (message !== undefined) content = messageMenu(Number(message), reply === 'true');
@@ -45,9 +81,9 @@ function openMenu(target) {
     ...namedValues(texts, 'summary', 'pre', linked).map((parts) => html('details', {}, parts)),
     html('div', { class: 'fields' }, server !== undefined && fieldParts(Number(server))),
   );
-  menuOwner = target;
+  menuOwner = owner;
   menu.hidden = false;
-  placeMenu(menu, target.getBoundingClientRect());
+  placeMenu(menu, anchor);
   (menuStops().find((it) => it.matches('button')) ?? menu).focus();
 }
 
@@ -82,33 +118,38 @@ export function actionButton({ label, title, run, isDisabled }) {
   return button;
 }
 
+/** A click that was only the way to an action leaves the user following the same operation. */
+const playgroundActions = (actions = []) =>
+  actions.map((action) => ({
+    ...action,
+    run() {
+      changePlace({ selected: previousSelection });
+      action.run();
+    },
+  }));
+
 function serverMenu(number) {
   const server = serversAt(cursor).find((each) => each.number === number);
   return {
     title: serverTitle(server),
     facts: serverFacts(server),
-    actions: playground.server?.(server),
+    actions: playgroundActions(playground.server?.(server)),
   };
 }
 
 function messageMenu(index, isReply) {
-  const { operation } = mainRun.messages;
   enter(panes[0]);
   return {
     title: (isReply ? 'Reply to ' : '') + messageTitle(index),
     facts: TYPES.message.facts({ index }).slice(1),
     texts: TYPES.message.texts({ index }),
     origin: TYPES.message.origin({ index }),
-    actions: [
-      ...(playground.message?.(index, isReply) ?? []),
-      ...storyActions(operation[index]),
-      ...codeActions(index),
-    ],
+    actions: [...playgroundActions(playground.message?.(index, isReply)), ...codeActions(index)],
   };
 }
 
 function clientMenu(number) {
-  const client = clientsAt(cursor).find((each) => each.number === number);
+  const client = clientAtCursor(number);
   const { name, call, reach } = client;
   const reached = reach
     ? reach.map((server) => 'S' + server).join(' ') || 'no server'
@@ -120,14 +161,9 @@ function clientMenu(number) {
       ['called at', call ? at(call.fromMicros) : ''],
       ['can reach', reached],
     ],
-    actions: [...(playground.client?.(client) ?? []), ...storyActions(call?.index)],
+    actions: playgroundActions(playground.client?.(client)),
   };
 }
-
-const storyActions = (operation) =>
-  operation >= 0 && operation !== followed
-    ? [{ label: 'Follow operation', run: () => openStory(operation) }]
-    : [];
 
 /** Moving the cursor closes the panel, so this reopens it for the same server at the new time. */
 function followChange(event) {
@@ -139,7 +175,7 @@ function followChange(event) {
     (it) => it.getClientRects().length > 0,
   );
   if (!owner) return; // a static field may be older than the server
-  openMenu(owner);
+  openMenu(owner, { server }, owner.getBoundingClientRect());
   menu.style.cssText = place;
   menuStops()
     .find((it) => it.matches('.earlier'))
@@ -158,7 +194,7 @@ export function startMenus() {
     const isSelecting = event.shiftKey || event.ctrlKey || event.metaKey;
     if (isSelecting && playground.server && 'server' in target.dataset) {
       toggleServer(Number(target.dataset.server));
-    } else openMenu(target);
+    } else select(target);
   };
   stage.onclick = activate;
   stage.onkeydown = (event) => {
@@ -182,7 +218,9 @@ export function startMenus() {
       stops[
         following(stops.indexOf(/** @type {HTMLElement} */ (event.target)), move, stops)
       ]?.focus();
-    if (move) event.preventDefault();
-    event.stopPropagation();
+    if (move && stops.length > 0) event.preventDefault();
+    // Other keys, such as c and t, act on the selection as usual.
+    if (event.key === 'Escape' || (isNavigationKey(event.key) && stops.length > 0))
+      event.stopPropagation();
   };
 }

@@ -1,6 +1,14 @@
 // What the views share: switching between them, redrawing, the color scheme and the keys.
 
-import { closestData, downloadSvg, element, setAria, uiScale } from '../lib/dom.js';
+import {
+  canScroll,
+  closestData,
+  downloadSvg,
+  element,
+  isNavigationKey,
+  setAria,
+  uiScale,
+} from '../lib/dom.js';
 import { trace } from '../data/code.js';
 import { clientsAt, groupsAt, problemAt } from '../data/moment.js';
 import { hasLogs, isHistory, isScript, mainRun } from '../data/run.js';
@@ -9,7 +17,7 @@ import { steps } from '../data/steps.js';
 import { jumpTo, stopPlaying } from '../state/cursor.js';
 import { visitCode } from '../state/execution.js';
 import { redraw, startFrames } from '../state/frames.js';
-import { playground, selectedServers } from '../state/mode.js';
+import { playground, runName, selectedServers } from '../state/mode.js';
 import {
   goToNextFlight,
   goToProblem,
@@ -22,10 +30,10 @@ import {
 import { placeOfStart } from '../state/opening.js';
 import { enter } from '../state/pane.js';
 import { selectedPane } from '../state/panes.js';
-import { currentView, cursor, followed, selected, visit } from '../state/place.js';
+import { changePlace, currentView, cursor, followed, selected } from '../state/place.js';
 import { togglePlaying } from '../state/playback.js';
-import { clearSelection, followedFinding, involvedClients, openStory } from '../state/story.js';
-import { updateAddress } from '../state/trail.js';
+import { clearSelection, involvedClients, openStory } from '../state/story.js';
+import { hasIgnoredAddress, updateAddress } from '../state/trail.js';
 import { readColors } from './colors.js';
 import { goToClickedChange } from './fields.js';
 import { copyReplay } from './header.js';
@@ -53,9 +61,6 @@ let wantsStoryboard = null;
 /** Five rows that are tall enough to show a command below its term. */
 const MIN_LOGS_HEIGHT = 214;
 
-/** The least height at which the diagram is worth drawing above a story. */
-const MIN_DIAGRAM_HEIGHT = 170;
-
 /** For benchmarks. Times count from the page's request, except lastDrawMillis, a duration. */
 export const timings = { firstFrameMillis: 0, lastDrawMillis: 0 };
 
@@ -65,6 +70,7 @@ function drawPage() {
   for (const name of ['cluster', 'timeline', 'code']) {
     setAria(element('show-' + name), 'pressed', name === currentView);
   }
+  element('ignored-address').hidden = !hasIgnoredAddress();
   if (currentView === 'code') drawCode();
   else drawClusterOrTimeline();
   updateAddress();
@@ -92,8 +98,7 @@ function drawClusterOrTimeline() {
     drawMessageList();
     if (!element('storyboard').hidden) drawStoryboard();
     if (followed !== null) drawStory();
-    element('diagram').hidden = !hasRoomForDiagram();
-    if (!element('diagram').hidden) drawRing(groups, clients);
+    drawRing(groups, clients);
   } else {
     fitCanvas();
     drawTimeline();
@@ -117,14 +122,6 @@ function showPanels(calls) {
   element('proof').hidden = !isProofShown();
   element('activity').hidden = isProofShown() && (hasLogs() || isHistory());
   document.body.classList.toggle('following', followed !== null);
-}
-
-/** A finding needs the whole column if it is long. Any other story scrolls instead. */
-function hasRoomForDiagram() {
-  if (followed === null || !followedFinding()) return true;
-  const body = element('story-body');
-  const needed = element('story').offsetHeight - body.clientHeight + body.scrollHeight;
-  return element('actors').clientHeight - needed >= MIN_DIAGRAM_HEIGHT * uiScale();
 }
 
 /** The height for the log tables. It leaves room for the proof, some clients or some messages. */
@@ -153,7 +150,7 @@ function logsHeight() {
 function switchView(name) {
   if (!mainRun) return;
   if (name === 'code') stopPlaying();
-  visit({ view: name });
+  changePlace({ view: name });
 }
 
 const goToCode = () => visitCode(placeOfStart(0));
@@ -212,7 +209,7 @@ const CLUSTER_KEYS = {
   s: toggleStoryboard,
   Escape: () => {
     if (selectedServers.size > 0) selectedServers.clear();
-    else if (followed !== null) clearSelection();
+    else if (selected) clearSelection();
     else if (isPresenting()) togglePresenting();
     redraw();
   },
@@ -222,13 +219,13 @@ function onKey(event) {
   const { target, key } = event;
   const isTyping = target.matches('input:not([type="checkbox"], [type="range"]), textarea, pre');
   const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
-  // A menu keeps the focus after a choice, and a shortcut must not make another choice in it.
+  // A letter is a shortcut even in a drop-down list, where it would make another choice.
   const isNative =
     (key === ' ' && target.matches('button, select, summary, [type="checkbox"]')) ||
-    (key.startsWith('Arrow') && target.matches('.scrolls') && isScrollable(target));
+    (isNavigationKey(key) && navigatesItself(target));
   if (!mainRun || isTyping || isShortcut || isNative || document.querySelector('dialog[open]'))
     return;
-  const steppingKeys = currentView === 'cluster' || target.closest('#transport, #steps, select');
+  const steppingKeys = currentView === 'cluster' || target.closest('#transport, #steps');
   const action =
     (currentView === 'code' ? CODE_KEYS[key] : undefined) ??
     SHARED_KEYS[key] ??
@@ -240,8 +237,20 @@ function onKey(event) {
   action();
 }
 
-const isScrollable = (node) =>
-  node.scrollHeight > node.clientHeight + 1 || node.scrollWidth > node.clientWidth + 1;
+/** The source has the focus by default, and its keys move the current line, which it follows. */
+const navigatesItself = (focused) =>
+  focused.matches('select') ||
+  (!focused.matches('body, #code-source, #steps') && canScroll(focused));
+
+/** After a choice with the mouse, the arrow keys are meant for the run and not for the list. */
+function releaseListsAfterClicks() {
+  let isPointing = false;
+  addEventListener('pointerdown', () => (isPointing = true), true);
+  addEventListener('keydown', () => (isPointing = false), true);
+  addEventListener('change', ({ target }) => {
+    if (isPointing && target instanceof HTMLSelectElement) target.blur();
+  });
+}
 
 export function startShell() {
   startFrames(drawPage);
@@ -267,7 +276,7 @@ export function startShell() {
     'more-calls': toggleMore,
     'more-messages': toggleMore,
     'toggle-storyboard': toggleStoryboard,
-    'export-storyboard': () => downloadSvg(storyboardSvg(), mainRun.run.test + '-storyboard'),
+    'export-storyboard': () => downloadSvg(storyboardSvg(), runName() + '-storyboard'),
   };
   for (const [id, action] of Object.entries(buttons)) element(id).onclick = action;
   for (const id of ['steps', 'scenes']) {
@@ -278,6 +287,7 @@ export function startShell() {
   }
   element('scrubber').oninput = withRun(() => scrubTo(element('scrubber').valueAsNumber));
   document.addEventListener('keydown', onKey);
+  releaseListsAfterClicks();
   document.addEventListener('fullscreenchange', () => {
     if (!document.fullscreenElement && isPresenting()) togglePresenting();
   });

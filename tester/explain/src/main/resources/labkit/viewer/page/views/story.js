@@ -2,11 +2,11 @@
 
 import { classes, closestData, element, html, patch } from '../lib/dom.js';
 import { at, beginning, oneLine } from '../lib/text.js';
-import { groupsAt, termColor } from '../data/moment.js';
+import { groupsAt, isAppended, termColor } from '../data/moment.js';
 import { operationTitle } from '../data/names.js';
 import { hasLogs, mainRun } from '../data/run.js';
 import { hasService, isHeld, isUneventful, replacementsOf } from '../data/service.js';
-import { visitMoment } from '../state/cursor.js';
+import { jumpTo } from '../state/cursor.js';
 import { cursor, followed, followedAttempts, followedEntries } from '../state/place.js';
 import { outcomeSoFar } from '../state/progress.js';
 import { clearSelection, followedFinding, openStory, storyMicros } from '../state/story.js';
@@ -14,15 +14,15 @@ import { clearSelection, followedFinding, openStory, storyMicros } from '../stat
 const MAX_UNFOLDED_ATTEMPTS = 6;
 
 /** The story that the card tells, and up to what time. */
-let told = { attempts: null, micros: 0 };
+let told = { operation: null, micros: 0 };
 
 const isSettled = ({ settledMicros }, micros) => settledMicros >= 0 && settledMicros <= micros;
 
 export function drawStory() {
   const micros = storyMicros();
-  const isNew = told.attempts !== followedAttempts;
+  const isNew = told.operation !== mainRun.operations[followed];
   if (!isNew && told.micros === micros) return;
-  told = { attempts: followedAttempts, micros };
+  told = { operation: mainRun.operations[followed], micros };
   element('story-title').textContent = operationTitle(followed, micros);
   element('story').classList.toggle('wrong', followedFinding() !== undefined);
   patch(element('story-body'), storyParts(micros));
@@ -32,6 +32,7 @@ export function drawStory() {
 /** The open story as it stands at some time. */
 export function storyParts(micros) {
   const finding = followedFinding(micros);
+  const { alias, request } = mainRun.operations[followed];
   const attempts = followedAttempts.filter(({ atMicros }) => atMicros <= micros);
   const traced = new Set(followedAttempts.flatMap(({ entries }) => entries));
   const others = followedEntries.filter((it) => !traced.has(it) && it.seenMicros <= micros);
@@ -45,6 +46,7 @@ export function storyParts(micros) {
     finding && findingBox(finding),
     rows.length > 0 && html('ol', { class: 'attempts' }, rows),
     html('p', { class: 'note' }, storyNote(rows.length, micros)),
+    alias && html('p', { class: 'note' }, `In your code, its request is ${oneLine(request)}.`),
   ];
 }
 
@@ -99,7 +101,9 @@ function attemptRows(attempts, micros) {
 
 function attemptRow(attempt, micros) {
   const { message, server, number, atMicros, isSubmit, isWrong, isMatched } = attempt;
-  const entries = attempt.deliveredMicros <= micros ? attempt.entries : [];
+  const entries = attempt.entries.filter(
+    (it) => attempt.deliveredMicros <= micros && isAppended(it, { micros, event: Infinity }),
+  );
   const isMarked = isWrong && followedFinding(micros) !== undefined;
   const title = isSubmit ? 'Call' : number === undefined ? 'Late copy' : 'Attempt ' + number;
   const line = [
@@ -114,7 +118,7 @@ function attemptRow(attempt, micros) {
     message >= 0
       ? html('button', { 'data-message': message, 'aria-haspopup': 'dialog' }, line)
       : html('p', {}, line),
-    entries.map((entry) => entryLine(entry, micros, isMatched ? '' : 'possibly ')),
+    entries.map((entry) => entryLine(entry, micros, server, isMatched ? '' : 'possibly ')),
     attempt.hasTooManyEntries &&
       html('p', { class: 'fate' }, `index unknown: many equal requests were waiting at S${server}`),
   );
@@ -135,7 +139,7 @@ function attemptOutcome({ message, isSubmit, isCopy }, micros) {
 }
 
 /** What became of an entry: its index, whether it was committed, and what executing it returns. */
-function entryLine(entry, micros, doubt = '') {
+function entryLine(entry, micros, holder = undefined, doubt = '') {
   const { index, term, result, newVersion, key, settledMicros, seenMicros } = entry;
   let fate = micros === Infinity ? 'never committed in this run' : 'not committed yet';
   if (isSettled(entry, micros) && entry.isCommitted) {
@@ -160,7 +164,14 @@ function entryLine(entry, micros, doubt = '') {
     doubt,
     html(
       'button',
-      { class: termColor(term), 'data-micros': moment + 1, title: 'Go to this moment' },
+      {
+        class: termColor(term),
+        'data-micros': moment + 1,
+        'data-operation': followed,
+        'data-entry': entry.position,
+        'data-holder': holder,
+        title: 'Go to this moment',
+      },
       `index ${index}${term > 0 ? ', term ' + term : ''}`,
     ),
     ' ',
@@ -175,9 +186,10 @@ const isStillHeld = (entry, micros) =>
 
 export function startStories() {
   element('stage').addEventListener('click', ({ target }) => {
-    const { operation, micros } = closestData(target, '[data-operation], [data-micros]');
-    if (operation !== undefined) openStory(Number(operation));
-    if (micros !== undefined) visitMoment(Number(micros));
+    const data = closestData(target, '[data-operation], [data-micros]');
+    const entry = data.entry && { position: Number(data.entry), server: Number(data.holder ?? -1) };
+    if (data.operation !== undefined) openStory(Number(data.operation), entry);
+    if (data.micros !== undefined) jumpTo(Number(data.micros));
   });
   element('close-story').onclick = clearSelection;
 }

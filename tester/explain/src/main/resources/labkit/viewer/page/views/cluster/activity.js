@@ -16,7 +16,7 @@ import { clientName, placeName } from '../../data/names.js';
 import { hasLogs, mainRun } from '../../data/run.js';
 import { findingOf } from '../../data/service.js';
 import { redraw } from '../../state/frames.js';
-import { cursor, followed } from '../../state/place.js';
+import { cursor, followed, isSelectedMessage } from '../../state/place.js';
 import {
   answerText,
   callText,
@@ -183,6 +183,7 @@ function messageRow(copies, isBlamed) {
       'button',
       {
         'data-message': i,
+        'aria-current': copies.some(isSelectedMessage) && 'true',
         'aria-haspopup': 'dialog',
         title: `${messageTitle(i)}: ${outcomeSoFar(i)}`,
       },

@@ -9,7 +9,7 @@ import { commandAt, problemAt, roleName } from '../../data/moment.js';
 import { mainRun } from '../../data/run.js';
 import { hasService, requestsIn, snapshotSource } from '../../data/service.js';
 import { drawNow } from '../../state/frames.js';
-import { cursor, followed } from '../../state/place.js';
+import { cursor, followed, selected } from '../../state/place.js';
 import { isAtProblem, suspectServers } from '../../state/progress.js';
 import { followedFinding, followedIndexes } from '../../state/story.js';
 import { valueCell, valueHeader, valueKey } from './replica-values.js';
@@ -166,7 +166,7 @@ function logTable({ group, columns, highlighted, wrong, wide }, suspects, key, c
         html(
           'b',
           {},
-          // A long story hides the diagram, so the fields must be reachable from here too.
+          // The timeline has no diagram, so the fields must be reachable from here too.
           hasFields()
             ? html(
                 'button',
@@ -272,6 +272,12 @@ function entryCell(server, cell, { isWrong, isWide, characters }) {
       title:
         `index ${indexRange(first, last)}, term ${termsText(terms)}, ${state}: ${detail} ${outcome}`.trim(),
       'data-operation': isOneOperation && request.operation,
+      'data-entry': isOneOperation && request.position,
+      'data-holder': isOneOperation && server.number,
+      'aria-current':
+        selected?.entry?.server === server.number &&
+        selected.entry.position === request?.position &&
+        'true',
     },
     html('b', {}, termsText(terms)),
     ' ',

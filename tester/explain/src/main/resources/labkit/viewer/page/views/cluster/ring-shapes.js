@@ -7,7 +7,7 @@ import { roleName, serverTitle, termColor } from '../../data/moment.js';
 import { placeName } from '../../data/names.js';
 import { mainRun } from '../../data/run.js';
 import { selectedServers } from '../../state/mode.js';
-import { followed } from '../../state/place.js';
+import { followed, isSelectedMessage, isSelectedServer } from '../../state/place.js';
 import { callText, problemMessages } from '../../state/progress.js';
 import { CLIENT_HEIGHT, CLIENT_WIDTH } from './ring-layout.js';
 import { freeSpot, placedAt } from './ring-routes.js';
@@ -77,6 +77,7 @@ export function serverShape(server, place, suspects) {
       ),
       transform: placedAt(place),
       'data-server': number,
+      'aria-current': isSelectedServer(number) && 'true',
       ...MENU_BUTTON,
     },
     shape('title', {}, description.filter(Boolean).join(', ')),
@@ -102,6 +103,7 @@ export function clientShape({ number, name, call }, place) {
       class: classes('client', call?.isPending && 'waiting'),
       transform: placedAt(place),
       'data-client': number,
+      'aria-current': call?.index === followed && 'true',
       ...MENU_BUTTON,
     },
     shape('title', {}, call ? `${name}: ${callText(call)}` : name),
@@ -151,6 +153,7 @@ export function flightShape(flight, places, taken) {
       ),
       transform: placedAt(place),
       'data-message': index,
+      'aria-current': isSelectedMessage(index) && 'true',
       'data-reply': isReply && 'true',
       ...MENU_BUTTON,
     },

@@ -8,6 +8,7 @@ import { clientsAt, commandAt, groupsAt, shardsAt, termColor } from '../../data/
 import { hasLogs, mainRun } from '../../data/run.js';
 import { hasService, requestsIn } from '../../data/service.js';
 import { momentOfStep, scenes, steps } from '../../data/steps.js';
+import { runName } from '../../state/mode.js';
 import { currentStep } from '../../state/navigation.js';
 import { callText } from '../../state/progress.js';
 import { colors } from '../colors.js';
@@ -239,7 +240,7 @@ export function storyboardSvg() {
   const { question, answer } = mainRun.cluster.script;
   const fullWidth = (text, top, size, more) =>
     paragraph(text, margin, top, width - 2 * margin, size, more);
-  const title = question || mainRun.run.test;
+  const title = question || runName();
   let y = margin + fullWidth(title, margin, 16, { 'font-weight': 600 });
   for (let first = 0; first < pictures.length; first += perRow) {
     const row = pictures.slice(first, first + perRow);

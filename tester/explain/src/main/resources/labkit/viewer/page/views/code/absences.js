@@ -5,13 +5,16 @@ import {
   callOfStep,
   isSameExecution,
   lockWaitAt,
+  microsOfStep,
   nearestStep,
+  omittedBetween,
   siteNumber,
   siteOfStep,
   stepsBeside,
   trace,
 } from '../../data/code.js';
 import { lastRunOf, obstaclesTo } from '../../data/last-runs.js';
+import { stayInLoop } from '../../data/lines.js';
 import { hostName, listSection, quotedSite, quotedStep, remarkItem } from './links.js';
 
 const isOwnCode = (site) => trace.methods[trace.sites[site].method].file >= 0;
@@ -69,7 +72,7 @@ export function waitSection({ step }) {
   const items = [...lines.values()].map(([site]) => enderItem(site, wait, isBlocked));
   if (items.length === 0 && !isBlocked) return false;
   const title = isBlocked
-    ? `Waiting since ${at(trace.steps[startOf(wait)].micros)}. These lines could end the wait`
+    ? `${waitingSince(wait)}. These lines could end the wait`
     : 'Lines that can end this wait';
   return listSection(
     'code-enders',
@@ -82,6 +85,39 @@ export function waitSection({ step }) {
 const startOf = (wait) =>
   stepsBeside(wait).find((it) => isSameExecution(it, wait) && siteNumber(it) === siteNumber(wait));
 
+/**
+ * A loop may wait many times for one thing, as with a timeout. Returns undefined if this wait is the
+ * only one so far, and otherwise the `first` step in the loop, if that is known.
+ */
+function repetitionOf(wait) {
+  const stay = stayInLoop(wait);
+  if (stay?.first === undefined) return stay;
+  const isEarlierWait = (it) =>
+    it >= stay.first && it < startOf(wait) && siteNumber(it) === siteNumber(wait);
+  const mayHaveWaited =
+    stepsBeside(wait).some(isEarlierWait) || omittedBetween(stay.first, wait) > 0;
+  return mayHaveWaited ? stay : undefined;
+}
+
+function waitingSince(wait) {
+  const repetition = repetitionOf(wait);
+  const latest = at(microsOfStep(startOf(wait)));
+  if (!repetition) return `Waiting since ${latest}`;
+  return repetition.first === undefined
+    ? `The latest wait in this loop began at ${latest}`
+    : `In this loop since ${at(microsOfStep(repetition.first))}, and in its latest wait since ${latest}`;
+}
+
+/** How a time before a wait relates to it. "Before this wait began" suggests a lost wakeup. */
+function timeBefore(wait, micros) {
+  const repetition = repetitionOf(wait);
+  if (!repetition) return 'before this wait began';
+  if (repetition.first === undefined) return 'before its latest wait in this loop';
+  return micros < microsOfStep(repetition.first)
+    ? 'before this loop began'
+    : 'while the thread was in this loop';
+}
+
 function enderItem(site, wait, isBlocked) {
   const { server } = callOfStep(wait);
   const last = lastRunOf(site, server);
@@ -91,14 +127,15 @@ function enderItem(site, wait, isBlocked) {
   }
   const end = stepsBeside(wait).find((it) => it > wait) ?? wait;
   if (isBlocked || last.micros < trace.steps[end].micros) {
-    const order = last.micros < trace.steps[startOf(wait)].micros ? 'before' : 'after';
-    const heading = `Last ran at ${at(last.micros)}, ${order} this wait began`;
+    const isEarlier = last.micros < microsOfStep(startOf(wait));
+    const order = isEarlier ? timeBefore(wait, last.micros) : 'after this wait began';
+    const heading = `Last ran at ${at(last.micros)}, ${order}`;
     return quotedSite(site, last.step, heading, { absent: isBlocked ? site : undefined });
   }
   const near = nearestStep(end, -1, (it) => siteNumber(it) === site);
   const heading =
     near === undefined
       ? `Last ran at ${at(last.micros)}, after this wait`
-      : `Ran at ${at(trace.steps[near].micros)}, ${near < startOf(wait) ? 'before' : 'during'} this wait`;
+      : `Ran at ${at(trace.steps[near].micros)}, ${near < startOf(wait) ? timeBefore(wait, microsOfStep(near)) : 'during this wait'}`;
   return quotedSite(site, near ?? last.step, heading);
 }

@@ -1,7 +1,7 @@
 // The Code view: draws one call, and moves between steps.
 
 import { announce, closestData, element, html, patch, reveal, setAria } from '../../lib/dom.js';
-import { at } from '../../lib/text.js';
+import { at, oneLine } from '../../lib/text.js';
 import {
   adjacentLine,
   calleesOf,
@@ -13,9 +13,18 @@ import {
   siteOfStep,
   trace,
 } from '../../data/code.js';
+import { isSubmitOf } from '../../data/item-steps.js';
 import { linesAround } from '../../data/lines.js';
-import { firstStepFrom, moveWithin, shownExecution, visitCode } from '../../state/execution.js';
-import { currentPlace, cursor } from '../../state/place.js';
+import { mainRun } from '../../data/run.js';
+import {
+  NEAR_MICROS,
+  firstStepFrom,
+  hasSubject,
+  moveWithin,
+  shownExecution,
+  visitCode,
+} from '../../state/execution.js';
+import { currentPlace, cursor, selected } from '../../state/place.js';
 import { placeOfAbsence } from './absences.js';
 import { evidenceParts, startSection } from './evidence.js';
 import { statePane, toggleRow } from './fields.js';
@@ -44,9 +53,12 @@ const NOTES = new Map([
 function notesOn({ step, note, skipped, within }) {
   const suspect = trace.starts.find((it) => it.reason === 'SUSPECT' && it.step === step);
   const reason = within === undefined ? NOTES.get(note) : whyNotRun(skipped, within);
-  return [timeNote(step), reason ?? (suspect && `The report says: ${suspect.remark}`)].filter(
-    Boolean,
-  );
+  const named = mainRun.operations.find((it) => it.alias && isSubmitOf(step, it));
+  return [
+    timeNote(step),
+    named && `In the other views, this call is ${oneLine(named.what)}.`,
+    reason ?? (suspect && `The report says: ${suspect.remark}`),
+  ].filter(Boolean);
 }
 
 /** Says so if a step did not run at the page's moment. */
@@ -56,10 +68,15 @@ function timeNote(step) {
   }
   const now = at(cursor.micros);
   if (at(trace.steps[step].micros) === now) return '';
-  return trace.waiting.includes(step) && trace.steps[step].micros < cursor.micros
-    ? `At ${now}, this thread is still waiting here.`
-    : `This line ran shortly ${trace.steps[step].micros < cursor.micros ? 'before' : 'after'} ${now}.`;
+  const elapsed = cursor.micros - trace.steps[step].micros;
+  if (trace.waiting.includes(step) && elapsed > 0)
+    return `At ${now}, this thread is still waiting here.`;
+  const shortly = Math.abs(elapsed) <= NEAR_MICROS ? 'shortly ' : '';
+  return `This line ran ${shortly}${elapsed > 0 ? 'before' : 'after'} ${now}.`;
 }
+
+/** The time on the clock, in the record's own terms. */
+const clockAt = (step) => (trace.isSameRun ? cursor.micros : trace.steps[step].micros);
 
 const callerOf = (step) => (callOfStep(step).caller >= 0 ? callOfStep(step).caller : undefined);
 
@@ -69,8 +86,8 @@ const MOVES = {
   'code-forward': (step) => adjacentLine(step, 1) ?? callerOf(step),
   'code-into': (step) => calleesOf(linesAround(step).get(siteOfStep(step).line)?.steps ?? [])[0],
   'code-out': callerOf,
-  'code-earlier': (step) => otherExecution(step, -1),
-  'code-again': (step) => otherExecution(step, 1),
+  'code-earlier': (step) => otherExecution(step, -1, clockAt(step)),
+  'code-again': (step) => otherExecution(step, 1, clockAt(step)),
 };
 
 function moveBy(button) {
@@ -170,6 +187,8 @@ export function drawCode() {
   drawnCode = code;
 }
 
+const SUBJECTS = { operation: 'operation', message: 'message', role: 'server', mark: 'event' };
+
 /** Leaves the moment as it is, and offers the recorded steps on either side of it. */
 function drawNoRecord() {
   const { micros } = cursor;
@@ -177,10 +196,11 @@ function drawNoRecord() {
   const reason =
     micros > trace.endMicros
       ? `The record ends at ${at(trace.endMicros)}.`
-      : 'Either none of it ran then, or this page did not keep those steps.';
+      : 'Either none of it ran then, or it is precompiled, or this page did not keep those steps.';
   const link = (step, label) =>
     step in trace.steps && placeLink({ step }, {}, `${label}: ${whereAndWhen(step)}`);
-  element('code-title').textContent = `No record of your code near ${at(micros)}`;
+  const subject = hasSubject() ? ` for the selected ${SUBJECTS[selected.type]}` : '';
+  element('code-title').textContent = `No record of your code${subject} near ${at(micros)}`;
   for (const id of ['code-arguments', 'code-state']) patch(element(id));
   patch(
     element('code-source'),

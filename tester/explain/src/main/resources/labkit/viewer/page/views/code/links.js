@@ -11,6 +11,7 @@ import {
   sourceLine,
   trace,
 } from '../../data/code.js';
+import { rpcOf } from '../../data/item-steps.js';
 import { mainRun } from '../../data/run.js';
 import { statementText } from '../../data/statements.js';
 import { visitCode } from '../../state/execution.js';
@@ -80,8 +81,8 @@ export function quotedSite(site, step, heading, place = {}, isCurrent = false) {
 /** The actions that lead from a message in the other views to its code. */
 export function codeActions(message) {
   if (!trace?.isSameRun) return [];
-  const { id, sentMicros, deliveredMicros } = mainRun.messages;
-  const rpc = trace.rpcs.find((it) => it.id === id[message]);
+  const { sentMicros, deliveredMicros } = mainRun.messages;
+  const rpc = rpcOf(message);
   const action = (label, step, micros) => {
     if (step >= 0) return { label, run: () => visitCode({ step }) };
     const title =

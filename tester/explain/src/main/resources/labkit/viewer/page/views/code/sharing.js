@@ -12,11 +12,13 @@ export function fillSharing() {
   const { state, name } = codeFile;
   element('has-code').hidden = state === 'NONE';
   element('save-with-code').hidden = state !== 'LOADED';
+  element('code-file').classList.toggle('private', state === 'EMBEDDED');
   element('code-file').textContent = {
     NONE: '',
     EMBEDDED: 'This copy contains the source code, so keep it private.',
     LOADED: 'The HTML file omits your code.',
     MISSING: `No code: ${name} is not in this page's folder.`,
+    DAMAGED: `No code: ${name} is incomplete or damaged.`,
     OTHER_RUN: `No code: ${name} is from another run.`,
   }[state];
   // A run that has passed may have no banner.

@@ -78,7 +78,7 @@ export function sourceRows(place) {
     const kind = classes(
       'line',
       line >= first && line <= last && 'inside',
-      state && (state.steps.length > 0 ? 'ran' : 'skipped'),
+      state && (state.steps.length > 0 || state.jump !== undefined ? 'ran' : 'skipped'),
       line === current && 'current',
     );
     return html(
@@ -126,6 +126,8 @@ function newsAmong(values, seen, isCurrent) {
 }
 
 function lineWithLinks(place, line, state, text, seen) {
+  if (state.jump !== undefined)
+    return placeLink(withStep(place, state.jump), { class: 'text', tabindex: '-1' }, text);
   if (state.steps.length === 0) return skippedLine(place, line, state, text);
   const step = state.steps.at(-1);
   const isCurrent = line === siteOfStep(place.step).line;

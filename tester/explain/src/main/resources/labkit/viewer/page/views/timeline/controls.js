@@ -8,7 +8,7 @@ import { TYPES, isSame, item, mainItems, messagesFrom, spanOf } from '../../stat
 import { stepCursor } from '../../state/navigation.js';
 import { data, enter, lanes, pane } from '../../state/pane.js';
 import { panes } from '../../state/panes.js';
-import { changePlace, currentPlace, cursor, isBeside, selected, visit } from '../../state/place.js';
+import { changePlace, currentPlace, cursor, isBeside, selected } from '../../state/place.js';
 import { findHits, hits } from '../../state/pointing.js';
 import { clearSelection } from '../../state/story.js';
 import {
@@ -140,7 +140,7 @@ export const TIMELINE_KEYS = {
 
 export function showBeside(isWanted) {
   enter(panes[0]);
-  visit({ isBeside: isWanted && panes.length > 1 });
+  changePlace({ isBeside: isWanted && panes.length > 1 });
   if (isBeside) {
     const { atMicros } = data.beside.difference;
     const halfMicros = Math.max(60_000, (view.toMicros - view.fromMicros) / 2);

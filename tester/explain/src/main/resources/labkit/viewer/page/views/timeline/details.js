@@ -6,7 +6,7 @@ import { TYPES } from '../../state/items.js';
 import { playground } from '../../state/mode.js';
 import { enter, pane } from '../../state/pane.js';
 import { panes, selectedPane } from '../../state/panes.js';
-import { followed, selected, visit } from '../../state/place.js';
+import { changePlace, followed, selected } from '../../state/place.js';
 import { fieldParts } from '../fields.js';
 import { actionButton } from '../menu.js';
 import { storyParts } from '../story.js';
@@ -18,7 +18,7 @@ let detailed = null;
 
 /** Selects an item of the current pane, or nothing. */
 export function choose(one) {
-  visit({ selected: one && { ...one, isInPassingRun: pane !== panes[0] } });
+  changePlace({ selected: one && { ...one, isInPassingRun: pane !== panes[0] } });
 }
 
 export function drawDetails() {

@@ -4,6 +4,7 @@ import { downloadSvg, shape, short } from '../../lib/dom.js';
 import { oneLine } from '../../lib/text.js';
 import { mainRun } from '../../data/run.js';
 import { redraw } from '../../state/frames.js';
+import { runName } from '../../state/mode.js';
 import { data, enter } from '../../state/pane.js';
 import { panes } from '../../state/panes.js';
 import { view } from '../../state/viewport.js';
@@ -103,7 +104,7 @@ class SvgPen extends SvgPath {
 
   /** The complete SVG document. */
   document(width, height) {
-    const title = oneLine(`${data.run.test}, seed ${data.run.seed}: ${data.verdict.sentence}`);
+    const title = oneLine(`${runName()}, seed ${data.run.seed}: ${data.verdict.sentence}`);
     const font = { 'font-family': 'system-ui, sans-serif', 'font-size': 11 };
     const root = {
       width,
@@ -131,4 +132,4 @@ export function svg() {
   }
 }
 
-export const saveSvg = () => downloadSvg(svg(), `${mainRun.run.test}-${mainRun.run.seed}`);
+export const saveSvg = () => downloadSvg(svg(), `${runName()}-${mainRun.run.seed}`);
