@@ -28,7 +28,7 @@ final class CurrentSolution {
   private List<String> errors = COMPILING;
   private List<Syntax> syntax = List.of();
 
-  record VersionedResult(int version, Result result) {}
+  record VersionedResult(int version, boolean isReady, Result result) {}
 
   /** Switches to a newly compiled solution, given the player that runs scripts on it. */
   void replacePlayer(ScriptPlayer next) {
@@ -65,13 +65,13 @@ final class CurrentSolution {
         currentErrors = errors;
       }
       if (!currentErrors.isEmpty() || player == null) {
-        return new VersionedResult(currentVersion, Result.notRun(currentErrors));
+        return new VersionedResult(currentVersion, false, Result.notRun(currentErrors));
       }
       try {
-        return new VersionedResult(currentVersion, player.play(script));
+        return new VersionedResult(currentVersion, true, player.play(script));
       } catch (Worker.NotStartedException e) {
         List<String> problem = List.of(String.valueOf(e.getMessage()));
-        return new VersionedResult(currentVersion, Result.notRun(problem));
+        return new VersionedResult(currentVersion, false, Result.notRun(problem));
       }
     }
   }

@@ -18,10 +18,10 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.Resources;
 import labkit.command.CurrentSolution.VersionedResult;
-import labkit.command.ScriptFolder.SaveResult;
 import labkit.runner.ScriptPlayer;
 import labkit.script.ScriptFile;
 import labkit.viewer.PageWriter;
@@ -35,7 +35,8 @@ record PlaygroundServer(CurrentSolution solution, ScriptFolder scripts, Drafts d
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
   private static final long LONG_POLL_MILLIS = 20_000;
-  private static final Pattern VERSION_NUMBER = Pattern.compile("[0-9]{1,9}");
+  private static final long SCRIPT_POLL_MILLIS = 500;
+  private static final Pattern VERSIONS = Pattern.compile("([0-9]{1,9})-([0-9a-f]*)");
 
   /**
    * Browsers honor this Content Security Policy (CSP) directive only in a header. The page sets its
@@ -98,7 +99,7 @@ record PlaygroundServer(CurrentSolution solution, ScriptFolder scripts, Drafts d
           new Reply(HTTP_OK, "text/javascript", resource(name));
       // The available scripts, and the kinds of line that this lab's scripts may use.
       case "lesson" -> json(scripts.catalog(solution.syntax()));
-      case "solution" -> awaitSolution(request);
+      case "changes" -> awaitChange(request);
       case "drafts" -> json(drafts.recent());
       case "draft" -> handlePost(request, Drafts.MAX_BYTES, script -> storeDraft(request, script));
       case "run" -> handlePost(request, ScriptFile.MAX_BYTES, this::run);
@@ -152,41 +153,50 @@ record PlaygroundServer(CurrentSolution solution, ScriptFolder scripts, Drafts d
     return json(id);
   }
 
-  /** Replies once the solution's version differs from the browser's, or the long poll times out. */
-  private Reply awaitSolution(HttpExchange request) throws InterruptedException {
-    String version = query(request);
-    return VERSION_NUMBER.matcher(version).matches()
-        ? json(solution.awaitNewVersion(Integer.parseInt(version), LONG_POLL_MILLIS))
-        : error(HTTP_BAD_REQUEST, "The request must include a version number.");
+  private record Versions(int solution, String scripts) {}
+
+  /** Replies once a version differs from the browser's, or the long poll times out. */
+  private Reply awaitChange(HttpExchange request) throws InterruptedException {
+    Matcher query = VERSIONS.matcher(query(request));
+    if (!query.matches()) {
+      return error(HTTP_BAD_REQUEST, "The request must include the versions that the page has.");
+    }
+    Versions known = new Versions(Integer.parseInt(query.group(1)), query.group(2));
+    Versions now = known;
+    for (int i = 0; now.equals(known) && i < LONG_POLL_MILLIS / SCRIPT_POLL_MILLIS; i++) {
+      int version = solution.awaitNewVersion(known.solution, SCRIPT_POLL_MILLIS);
+      now = new Versions(version, scripts.version());
+    }
+    return json(now);
   }
 
-  /**
-   * Each tab sends back the ETag of the script that it opened or saved, and may replace only that.
-   */
+  /** Each tab sends the revision that it has opened or saved, and may replace only that. */
   private Reply save(HttpExchange request, String script) {
-    String etag =
+    String revision =
         Optional.ofNullable(request.getRequestHeaders().getFirst("If-Match"))
             .map(tag -> StringUtils.substringBetween(tag, "\""))
             .orElse("");
-    SaveResult result = scripts.save(query(request), script, etag, drafts);
-    result.revision().ifPresent(tag -> request.getResponseHeaders().set("ETag", '"' + tag + '"'));
-    return json(result.message());
+    return json(scripts.save(query(request), script, revision, drafts));
   }
 
   /**
    * The reply to a {@code run} request, except for the timeline data.
    *
    * @param version the version of the solution that ran the script
+   * @param isReady whether the solution has compiled and started
    * @param problem why the script failed or could not run; empty if it passed
    * @param printed the solution's output
    */
-  private record RunReply(int version, List<String> problem, List<String> printed) {}
+  private record RunReply(
+      int version, boolean isReady, List<String> problem, List<String> printed) {}
 
   private Reply run(String script) throws IOException {
     VersionedResult played = solution.play(new ScriptFile("script", script));
     ScriptPlayer.Result result = played.result();
     String fields =
-        GSON.toJson(new RunReply(played.version(), result.failureLines(), result.printed()));
+        GSON.toJson(
+            new RunReply(
+                played.version(), played.isReady(), result.failureLines(), result.printed()));
     String data = result.timelineJson().isEmpty() ? "null" : result.timelineJson();
     // The timeline data is already JSON, so splice it in before the closing brace.
     return new Reply(

@@ -48,6 +48,7 @@ record ScriptFolder(
    * @param problems an error message for each script or folder that could not be read
    * @param forms the syntax of each kind of script line, mapped to an example
    * @param first the script with which the playground opens; null for a new one
+   * @param version see {@link ScriptFolder#version}
    */
   record Catalog(
       String lab,
@@ -55,7 +56,13 @@ record ScriptFolder(
       Map<String, String> revisions,
       List<String> problems,
       Map<String, String> forms,
-      @Nullable ScriptFile first) {}
+      @Nullable ScriptFile first,
+      String version) {}
+
+  /** Changes whenever a script is added, edited or removed. */
+  String version() {
+    return catalog(List.of()).version();
+  }
 
   /** Reads each script on its own, so that one bad file does not hide the others. */
   Catalog catalog(List<Syntax> syntax) {
@@ -76,7 +83,8 @@ record ScriptFolder(
         initialScript
             .map(it -> new ScriptFile(it.file.map(ScriptFolder::nameOf).orElse(""), it.text))
             .orElse(null);
-    return new Catalog(lab, scripts, revisions, problems, forms, first);
+    String version = revisionOf(revisions + " " + problems);
+    return new Catalog(lab, scripts, revisions, problems, forms, first, version);
   }
 
   /** The folder's scripts, and the initial one, which hides any other of its name. */
@@ -108,12 +116,22 @@ record ScriptFolder(
    * The outcome of a save.
    *
    * @param message how to run the script, or why it was not saved
-   * @param revision identifies the saved contents; empty if nothing was saved
+   * @param revision identifies the saved contents; null if nothing was saved
+   * @param oldText what the file had, if the saved text does not just extend that
+   * @param conflict if a script was in the way, the revision with which to replace it anyway
    */
-  record SaveResult(String message, Optional<String> revision) {
+  record SaveResult(
+      String message,
+      @Nullable String revision,
+      @Nullable String oldText,
+      @Nullable String conflict) {
 
     static SaveResult refused(String why) {
-      return new SaveResult("Not saved: " + why, Optional.empty());
+      return conflict(why, null);
+    }
+
+    static SaveResult conflict(String why, @Nullable String revision) {
+      return new SaveResult("Not saved: " + why, null, null, revision);
     }
   }
 
@@ -145,16 +163,19 @@ record ScriptFolder(
   }
 
   private SaveResult write(Path file, String text, String known, Drafts drafts) {
+    Optional<String> old = textOf(file);
+    if (old.filter(it -> it.equals(text) || revisionOf(it).equals(known)).isEmpty()
+        && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      String conflict =
+          known.isEmpty() ? "already exists" : "has changed since you opened or saved it";
+      return SaveResult.conflict(
+          "%s %s. Choose another name.".formatted(file, conflict),
+          old.map(ScriptFolder::revisionOf).orElse(null));
+    }
+    String replaced = old.filter(it -> !text.startsWith(it)).orElse(null);
     try {
-      Optional<String> old =
-          textOf(file).filter(it -> it.equals(text) || revisionOf(it).equals(known));
-      if (old.isEmpty() && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-        String conflict =
-            known.isEmpty() ? "already exists" : "has changed since you opened or saved it";
-        return SaveResult.refused("%s %s. Choose another name.".formatted(file, conflict));
-      }
-      if (old.isPresent() && !text.startsWith(old.get())) {
-        drafts.store(new Drafts.Draft(StringUtils.left(revisionOf(old.get()), 16), old.get()));
+      if (replaced != null) {
+        drafts.store(new Drafts.Draft(StringUtils.left(revisionOf(replaced), 16), replaced));
       }
       if (old.isEmpty()) {
         Files.createDirectories(folder);
@@ -163,13 +184,25 @@ record ScriptFolder(
     } catch (IOException e) {
       return SaveResult.refused("cannot write %s: %s".formatted(file, e));
     }
+    String change =
+        replaced == null
+            ? ""
+            : ", replacing its %s with %d".formatted(lineCount(replaced), text.lines().count());
+    String message = "Saved as %s%s. Run it with: %s".formatted(file, change, commandFor(file));
+    return new SaveResult(message, revisionOf(text), replaced, null);
+  }
+
+  private static String lineCount(String text) {
+    long count = text.lines().count();
+    return count + (count == 1 ? " line" : " lines");
+  }
+
+  private String commandFor(Path file) {
     String name = Strings.CS.removeEnd(nameOf(file), ScriptFile.EXTENSION);
     // SCRIPT=name would pick a project file of that name, such as ./lab, so use the path then.
     boolean needsPath = !folder.equals(file.getParent()) || Files.exists(Path.of(name));
-    String argument = needsPath ? file.toString() : name;
-    return new SaveResult(
-        "Saved as %s. Run it with: %s SCRIPT=%s %s".formatted(file, program, argument, lab),
-        Optional.of(revisionOf(text)));
+    String argument = ShellWord.quote(needsPath ? file.toString() : name);
+    return "%s SCRIPT=%s %s".formatted(program, argument, lab);
   }
 
   /** Empty if the file is missing, a link, or not a readable script. */

@@ -3,13 +3,13 @@ package labkit.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import labkit.GoldenFile;
@@ -141,8 +141,18 @@ class PlaygroundServerTest {
     solution.publishVersion(List.of("Raft.java:1: error: <b>"));
     assertThat(post("run", "wait 1"))
         .contains("\"version\":1", "\"problem\":[\"Raft.java:1: error: <b>\"]", "\"data\":null");
-    assertThat(request("solution?0")).endsWith("1");
-    assertThat(request("solution?x")).startsWith("HTTP/1.1 400");
+    assertThat(field(request("changes?0-"), "solution")).isEqualTo("1");
+    assertThat(request("changes?x")).startsWith("HTTP/1.1 400");
+  }
+
+  @Test
+  void theLongPollEndsWhenAScriptChanges() throws IOException {
+    String before = field(request("lesson"), "version");
+    Files.writeString(scripts.resolve("new.play"), "heal");
+
+    assertThat(field(request("changes?0-" + before), "scripts"))
+        .isNotEqualTo(before)
+        .isEqualTo(field(request("lesson"), "version"));
   }
 
   @ParameterizedTest
@@ -165,21 +175,26 @@ class PlaygroundServerTest {
     assertThat(theirs).hasContent("heal");
 
     Path mine = scripts.resolve("mine.play");
-    String first = etagOf(post("save?mine.play", "wait 1"));
+    String first = revisionIn(post("save?mine.play", "wait 1"));
     assertNotSaved(post("save?mine", "wait 2"));
     String second = saveIfMatch(first, "wait 2");
     assertThat(second).contains("make SCRIPT=mine raft1");
     assertThat(mine).hasContent("wait 2");
 
     Files.writeString(mine, "wait 2 # edited");
-    assertNotSaved(saveIfMatch(etagOf(second), "wait 3"));
+    String refusal = saveIfMatch(revisionIn(second), "wait 3");
+    assertNotSaved(refusal);
     assertThat(mine).hasContent("wait 2 # edited");
+
+    String agreed = saveIfMatch(field(refusal, "conflict"), "wait 3");
+    assertThat(field(agreed, "oldText")).isEqualTo("wait 2 # edited");
+    assertThat(mine).hasContent("wait 3");
   }
 
   @Test
   void anOpenedScriptCanBeSavedAndItsOldTextBecomesADraft() throws IOException {
     Path mine = Files.writeString(scripts.resolve("mine.play"), "heal\r\n");
-    String revision = StringUtils.substringBetween(request("lesson"), "{\"mine.play\":", "}");
+    String revision = StringUtils.substringBetween(request("lesson"), "{\"mine.play\":\"", "\"");
 
     saveIfMatch(String.valueOf(revision), "wait 1");
 
@@ -189,20 +204,28 @@ class PlaygroundServerTest {
 
   @Test
   void aTabDoesNotOverwriteAnotherTab() throws IOException {
-    String first = etagOf(saveIfMatch("\"\"", "wait 1"));
-    assertNotSaved(saveIfMatch("\"\"", "heal"));
-    assertThat(saveIfMatch(first, "wait 2")).containsIgnoringCase("etag: ");
+    String first = revisionIn(saveIfMatch("", "wait 1"));
+    assertNotSaved(saveIfMatch("", "heal"));
+    assertThat(revisionIn(saveIfMatch(first, "wait 2"))).isNotEqualTo(first);
     assertNotSaved(saveIfMatch(first, "heal"));
     assertThat(scripts.resolve("mine.play")).hasContent("wait 2");
   }
 
-  private String saveIfMatch(String etag, String script) throws IOException {
-    String headers = "Host: %s\r\nIf-Match: %s\r\n".formatted(host(), etag);
+  private String saveIfMatch(String revision, String script) throws IOException {
+    String headers = "Host: %s\r\nIf-Match: \"%s\"\r\n".formatted(host(), revision);
     return request("POST", path() + "save?mine", headers, script);
   }
 
-  private static String etagOf(String response) {
-    return StringUtils.substringBetween(response.toLowerCase(Locale.ROOT), "etag: ", "\r\n");
+  private static String body(String response) {
+    return StringUtils.substringAfter(response, "\r\n\r\n");
+  }
+
+  private static String field(String response, String name) {
+    return JsonParser.parseString(body(response)).getAsJsonObject().get(name).getAsString();
+  }
+
+  private static String revisionIn(String response) {
+    return field(response, "revision");
   }
 
   @Test
@@ -273,24 +296,27 @@ class PlaygroundServerTest {
             request("GET", "/", "Host: " + host() + "\r\n", ""),
             request("none"),
             request("save?mine"),
-            request("solution?x"),
+            request("changes?x"),
             post("draft?A", "wait 1"),
             post("run", "#".repeat(ScriptFile.MAX_BYTES + 1)),
             post("save?.hidden", "wait 1"),
             post("save?nul", "wait 1"),
             post("save?theirs", "wait 1"),
             post("save?mine", "wait 1"),
-            saveIfMatch("\"stale\"", "heal"));
+            saveIfMatch("stale", "heal"),
+            saveIfMatch(revisionIn(post("save?mine", "wait 1")), "heal\nheal"));
     String bodies =
         responses.stream()
-            .map(response -> StringUtils.substringAfter(response, "\r\n\r\n"))
+            .map(it -> body(it).startsWith("{") ? field(it, "message") : body(it))
             .collect(Collectors.joining("\n"));
 
     GoldenFile.assertMatches("playground-replies", bodies.replace(scripts.toString(), "scripts"));
   }
 
-  /** Only a successful save has an ETag. */
   private static void assertNotSaved(String response) {
-    assertThat(response).startsWith("HTTP/1.1 200").doesNotContainIgnoringCase("etag: ");
+    assertThat(response)
+        .startsWith("HTTP/1.1 200")
+        .contains("Not saved")
+        .doesNotContain("\"revision\"");
   }
 }

@@ -142,6 +142,7 @@ class PlayPageTest extends BrowserTest {
     browser().clickOn("[data-server='2']");
     assertThat(texts("#menu button:disabled")).contains("Elect");
     assertThat(textOf("menu")).contains("behind that of S0 and S1");
+    assertThat(textOf("partition")).isEqualTo("Isolate S2");
     press("Escape");
   }
 
@@ -295,10 +296,10 @@ class PlayPageTest extends BrowserTest {
   }
 
   @Test
-  void openingAScriptNamesItAndGoingBackDoesNot() {
+  void eachScriptKeepsItsNameWhenUndoReturnsToIt() {
     String name = element("name") + ".value";
+    openScript("label === 'minority'");
     runScript("elect S2 # mine");
-    browser().evaluate(name + " = 'first'");
 
     openScript("label === 'figure-8'");
     awaitRun();
@@ -308,7 +309,25 @@ class PlayPageTest extends BrowserTest {
     click("undo");
     awaitRun();
     assertThat(script()).isEqualTo("elect S2 # mine");
-    assertThat(text(name)).isEmpty();
+    assertThat(text(name)).isEqualTo("minority");
+  }
+
+  @Test
+  void aWrongLineOpensTheEditorAfterAReload() {
+    runScript("nonsense");
+    reload();
+    assertThat(isHidden("editor")).isFalse();
+    click("show-steps");
+  }
+
+  @Test
+  void backUndoesAClickOnAStep() {
+    runScript("elect S0\ncrash S1\nwait 0.2");
+    String end = text("page.address");
+    browser().clickOn("#steps [data-step='1']");
+    assertThat(text("page.address")).isNotEqualTo(end);
+    browser().traverseHistory("back");
+    assertThat(text("page.address")).isEqualTo(end);
   }
 
   private static void openScript(String condition) {

@@ -12,6 +12,7 @@ import {
   withServers,
 } from './edit.js';
 import { element } from './elements.js';
+import { openName } from './files.js';
 import { changeScript, setScript } from './history.js';
 import { isInPast, isRunning, run, shown } from './run.js';
 import { has, lesson, showError } from './server.js';
@@ -145,8 +146,14 @@ function partitionLine(numbers) {
   return `partition ${side.join(' ')} | ${others.map(({ name }) => name).join(' ')}`;
 }
 
+/** The servers that have been Shift-clicked, or else the one that is the page's selection. */
+const serversToIsolate = () =>
+  page.selectedServers.size === 0 && page.selected?.type === 'role'
+    ? [page.selected.server]
+    : [...page.selectedServers].sort((a, b) => a - b);
+
 function isolateSelected() {
-  const line = shown.data && partitionLine([...page.selectedServers]);
+  const line = shown.data && partitionLine(serversToIsolate());
   if (!line) {
     showError(
       'First select the servers to isolate (Shift+click): some, but not all, of one group.',
@@ -248,7 +255,7 @@ function disturb(line, sentMicros) {
 
 function showActions() {
   const isFork = isInPast();
-  const selected = [...page.selectedServers].sort((a, b) => a - b).map(serverName);
+  const selected = serversToIsolate().map(serverName);
   element('partition').textContent = 'Isolate ' + (selected.join(' ') || 'selected');
   element('tip').className = isFork ? 'forks' : '';
   const [text, brief] = isFork
@@ -281,6 +288,7 @@ export function startActions() {
     client: clientActions,
     changed: showActions,
     advance,
+    name: () => openName() || 'script',
   });
   for (let count = 1; count <= 9; count++) element('count').append(new Option(String(count)));
   for (const button of element('actions').querySelectorAll('button')) {

@@ -9,11 +9,28 @@ export const drafts = new Map();
 /** The ids of the drafts whose latest text has not reached the server. */
 export const unsent = new Set();
 
+/** Tells apart the scripts that have been opened in this tab. An edit keeps the number. */
+export let opening = 0;
+
 /**
- * The only file that Save may replace: its `name`, and the `etag` with which the editor's script was
- * opened or last saved. Both are empty if the script has no file.
+ * By opening, the file that the script came from or was last saved to: its `name`, and the
+ * `revision` and `text` that it had then. Null if the script has no file.
+ *
+ * @type {({name: string, revision: string, text: string} | null)[]}
  */
-export const openFile = { name: '', etag: '' };
+export let openedFiles = [null];
+
+/** By draft, the opening in which it was written, so that going back to it finds its file. */
+let draftOpenings = {};
+
+export const openFile = () => openedFiles[opening];
+
+export const openingOfDraft = (id) => draftOpenings[id];
+
+/** Returns to an earlier opening, or else starts a new one. */
+export function setOpening(number = openedFiles.push(null) - 1) {
+  opening = number;
+}
 
 /** The draft in the editor, and the text that it started with. */
 let editing = newDraft('');
@@ -35,10 +52,12 @@ export function keepDraft(text, name) {
   if (text !== (drafts.get(editing.id) ?? editing.original)) {
     drafts.set(editing.id, text);
     unsent.add(editing.id);
+    draftOpenings[editing.id] = opening;
   }
   try {
-    const pending = [...unsent].map((id) => drafts.get(id));
-    sessionStorage.setItem(SESSION, JSON.stringify({ text, name, pending, openFile }));
+    const pending = [...unsent].map((id) => [id, drafts.get(id)]);
+    const session = { text, name, pending, opening, openedFiles, draftOpenings };
+    sessionStorage.setItem(SESSION, JSON.stringify(session));
   } catch {
     // The storage is full or disabled, which leaves the server's copy.
   }
@@ -82,13 +101,14 @@ export function restoreSession() {
   try {
     const session = JSON.parse(sessionStorage.getItem(SESSION));
     if (session === null) return null;
+    ({ opening, openedFiles, draftOpenings } = session);
     // New ids, because a duplicated tab gets a copy of the session.
-    for (const text of session.pending) {
+    for (const [oldId, text] of session.pending) {
       const { id } = newDraft(text);
       drafts.set(id, text);
       unsent.add(id);
+      draftOpenings[id] = draftOpenings[oldId];
     }
-    Object.assign(openFile, session.openFile);
     return session;
   } catch {
     return null;

@@ -1,6 +1,6 @@
-// The menu of scripts and drafts.
+// The menu of scripts and drafts, and the file that the editor's script belongs to.
 
-import { keepDraft, openFile, unsavedDrafts } from './drafts.js';
+import { keepDraft, openFile, openingOfDraft, unsavedDrafts } from './drafts.js';
 import { SETTLE, linesOf, questionOf } from './edit.js';
 import { element } from './elements.js';
 import { lesson, newScript } from './server.js';
@@ -16,31 +16,35 @@ export function keepEditor() {
   fillMenu();
 }
 
-/**
- * Says which file the editor's script came from, so that Save can replace no other. Without a file,
- * the script needs a new name.
- */
-export function setOpenFile(file = '') {
-  const revision = lesson.revisions[file];
-  Object.assign(
-    openFile,
-    revision ? { name: file, etag: `"${revision}"` } : { name: '', etag: '' },
-  );
-  element('name').value = withoutExtension(openFile.name);
+/** A file as the server last listed it, in the form of `openFile`; null if there is none. */
+export function fileOnDisk(name) {
+  const text = lesson.scripts.find((it) => it.name === name)?.text.replace(/\r\n?/g, '\n');
+  return text === undefined ? null : { name, revision: lesson.revisions[name], text };
+}
+
+/** Whether the open file has been edited or deleted since the editor's script came from it. */
+export const hasFileChanged = () =>
+  openFile() !== null && openFile().revision !== fileOnDisk(openFile().name)?.revision;
+
+/** The open file's name, without its extension; empty if there is none. */
+export const openName = () => withoutExtension(openFile()?.name ?? '');
+
+/** Fills in the name under which Save would write the script that has just been opened. */
+export function fillName() {
+  element('name').value = openName();
   element('saved').textContent = '';
 }
 
-/** The entries of the menu, as {value, label, text}. */
+/** The entries of the menu, as {value, label, text}. A file has its `file`, and a draft its `opening`. */
 export function menuEntries() {
-  const scripts = lesson.scripts.map(({ name, text }) => ({
-    value: name,
-    label: name.replace(/\.play$/, ''),
-    text: text.replace(/\r\n?/g, '\n'),
-  }));
+  const scripts = lesson.scripts.map(({ name }) => {
+    const file = fileOnDisk(name);
+    return { value: name, label: name.replace(/\.play$/, ''), text: file.text, file };
+  });
   const unsaved = unsavedDrafts(scripts.map(({ text }) => text)).map(([id, text]) => {
     const lines = linesOf(text);
     const label = `Draft (${lines.length} lines): ${(lines.findLast((line) => line !== SETTLE) ?? '').slice(0, 40)}`;
-    return { value: DRAFT + id, label, text };
+    return { value: DRAFT + id, label, text, opening: openingOfDraft(id) };
   });
   return [{ value: '', label: 'New script', text: newScript() }, ...unsaved, ...scripts];
 }
@@ -56,5 +60,16 @@ export function fillMenu() {
   element('scripts').replaceChildren(...options, ...unreadable);
   const matching = entries.filter(({ text }) => text === element('script').value);
   element('scripts').value =
-    (matching.find(({ value }) => value === openFile.name) ?? matching[0])?.value ?? '';
+    (matching.find(({ value }) => value === openFile()?.name) ?? matching[0])?.value ?? '';
+  showFileChange();
+}
+
+function showFileChange() {
+  element('file-change').hidden = lesson.version === '' || !hasFileChanged();
+  if (element('file-change').hidden) return;
+  const { name } = openFile();
+  element('load-file').hidden = fileOnDisk(name) === null;
+  element('file-change-text').textContent = element('load-file').hidden
+    ? `${name} has been deleted or cannot be read. This is your own copy.`
+    : `${name} has changed on disk. This is your own copy.`;
 }

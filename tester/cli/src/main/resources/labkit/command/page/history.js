@@ -1,8 +1,8 @@
 // Undo and redo. Each entry is a whole script, so undoing a fork restores the old future.
 
-import { startDraft } from './drafts.js';
+import { openedFiles, opening, setOpening, startDraft } from './drafts.js';
 import { element, setAria } from './elements.js';
-import { keepEditor, setOpenFile } from './files.js';
+import { fillName, keepEditor } from './files.js';
 
 const MAX_HISTORY = 100;
 
@@ -11,9 +11,6 @@ const HISTORY = 'history ' + location.pathname;
 /** Scripts to go back and forward to, the nearest last, as {text, opening}. */
 let undoable = [];
 let redoable = [];
-
-/** Tells apart the scripts that have been opened. An edit keeps the number. */
-export let opening = 0;
 
 const currentEntry = () => ({ text: committed, opening });
 
@@ -61,13 +58,13 @@ export function changeScript(text, keepsOld) {
   setScript(text, keepsOld);
 }
 
-/** Replaces the script with an unrelated one, from this file if it has one. */
-export function openScript(text, file) {
+/** Replaces the script with an entry of the menu. */
+export function openScript({ text, file = null, opening: earlier = undefined }) {
   changeScript(text, true);
-  opening = Math.max(...undoable.map((it) => it.opening)) + 1;
+  setOpening(earlier);
+  if (file) openedFiles[opening] = file;
   startDraft(committed);
-  setOpenFile(file);
-  keepHistory();
+  fillName();
 }
 
 /** Returns whether there was a script to go to. */
@@ -77,9 +74,13 @@ export function travel(isBack) {
   if (from.length === 0) return false;
   to.push(currentEntry());
   const entry = from.pop();
-  if (entry.opening !== opening) setOpenFile();
-  opening = entry.opening;
+  const isOtherScript = entry.opening !== opening;
   setScript(entry.text);
+  if (isOtherScript) {
+    setOpening(entry.opening);
+    startDraft(openedFiles[opening]?.text ?? '');
+    fillName();
+  }
   return true;
 }
 
@@ -92,7 +93,7 @@ export function showHistory() {
 export function keepHistory() {
   showHistory();
   // The draft needs the storage more, so a large history is not kept across a reload.
-  const json = JSON.stringify({ undoable, redoable, opening });
+  const json = JSON.stringify({ undoable, redoable });
   try {
     if (json.length < 1_000_000) sessionStorage.setItem(HISTORY, json);
     else sessionStorage.removeItem(HISTORY);
@@ -103,7 +104,7 @@ export function keepHistory() {
 
 export function restoreHistory() {
   try {
-    ({ undoable, redoable, opening } = JSON.parse(sessionStorage.getItem(HISTORY)));
+    ({ undoable, redoable } = JSON.parse(sessionStorage.getItem(HISTORY)));
   } catch {
     // This is a new tab.
   }

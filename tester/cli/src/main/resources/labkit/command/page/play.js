@@ -2,31 +2,68 @@
 // viewer, `page`, draws the result.
 
 import { act, fillActions, startActions } from './actions.js';
-import { addStoredDrafts, drafts, openFile, restoreSession, unsent } from './drafts.js';
+import {
+  addStoredDrafts,
+  drafts,
+  openedFiles,
+  openFile,
+  opening,
+  restoreSession,
+  startDraft,
+  unsent,
+} from './drafts.js';
 import { withActionAt } from './edit.js';
-import { element, setAria } from './elements.js';
-import { fillMenu, keepEditor, menuEntries, setOpenFile, withoutExtension } from './files.js';
-import { openScript, opening, restoreHistory, showHistory, startWith } from './history.js';
-import { isRunning, redo, run, showEdit, shown, undo, withdrawRun } from './run.js';
+import { element } from './elements.js';
+import {
+  fileOnDisk,
+  fillMenu,
+  fillName,
+  hasFileChanged,
+  keepEditor,
+  menuEntries,
+  openName,
+  withoutExtension,
+} from './files.js';
+import { changeScript, openScript, restoreHistory, showHistory, startWith } from './history.js';
+import { isRunning, redo, run, showEdit, showEditor, shown, undo, withdrawRun } from './run.js';
 import { ask, fetchLesson, lesson, newScript } from './server.js';
 
 const RECONNECT_MILLIS = 2000;
 
-/** Runs the script again whenever the solution has changed, or a lost connection is back. */
-async function followSolution() {
+/** Runs the script again whenever its file or the solution has changed, or a lost connection is back. */
+async function followChanges() {
   let known = shown.version;
   while (true) {
-    const version = await ask('solution?' + known);
-    if (version === null) {
+    const versions = await ask(`changes?${known}-${lesson.version}`);
+    if (versions === null) {
       known = 0;
       withdrawRun();
       await new Promise((resolve) => setTimeout(resolve, RECONNECT_MILLIS));
-    } else if (version !== known) {
-      known = version;
+    } else if (versions.solution !== known || versions.scripts !== lesson.version) {
       await fillLesson();
-      await run('same step');
+      if (followFile() || versions.solution !== known) await run('same step');
+      known = versions.solution;
     }
   }
+}
+
+/**
+ * Takes over the open file's new text, unless that would replace unsaved changes. Returns whether
+ * the editor's text has changed.
+ */
+function followFile() {
+  if (!hasFileChanged()) return false;
+  const { value } = element('script');
+  const file = fileOnDisk(openFile().name);
+  const isFollowed = file !== null && [openFile().text, file.text].includes(value);
+  if (isFollowed) {
+    if (file.text !== value) changeScript(file.text, false);
+    openedFiles[opening] = file;
+  }
+  // If the file is gone, the editor has the only copy.
+  if (isFollowed || file === null) startDraft(file?.text ?? '');
+  keepEditor();
+  return element('script').value !== value;
 }
 
 /** Fills in what depends on the lab: its scripts, its syntax and its actions. */
@@ -44,34 +81,46 @@ async function fillLesson() {
 
 // ---- The editor
 
-async function save() {
-  const typed = withoutExtension(element('name').value.trim());
-  const isOpen = openFile.name !== '' && typed === withoutExtension(openFile.name);
-  const name = isOpen ? openFile.name : typed + '.play';
-  const request = {
-    method: 'POST',
-    headers: { 'If-Match': isOpen ? openFile.etag : '""' },
-    body: element('script').value,
-  };
-  const saving = opening;
-  element('saved').textContent = '';
-  const answer = await ask('save?' + encodeURIComponent(name), request, (response) => {
-    const etag = response.headers.get('ETag');
-    if (etag && opening === saving) Object.assign(openFile, { name, etag });
-    return response.json();
-  });
-  element('saved').textContent = answer ?? 'Not saved.';
-  keepEditor();
-  if (answer !== null) await fillLesson();
+function openEntry(entry) {
+  openScript(entry);
+  element('script').scrollTop = 0;
+  run('question');
 }
 
-function showEditor(isOn) {
-  document.body.classList.toggle('editing', isOn);
-  element('editor').hidden = !isOn;
-  setAria(element('show-editor'), 'pressed', isOn);
-  setAria(element('show-steps'), 'pressed', !isOn);
-  if (isOn) element('script').focus();
-  page.redraw();
+const menuEntry = (value) => menuEntries().find((it) => it.value === value) ?? menuEntries()[0];
+
+/** @param replaced the revision of a file that is in the way, if the user has agreed to replace it */
+async function save(replaced = undefined) {
+  const typed = withoutExtension(element('name').value.trim());
+  const file = typed === openName() ? openFile() : null;
+  const name = file?.name ?? typed + '.play';
+  const [text, saving] = [element('script').value, opening];
+  const headers = { 'If-Match': `"${replaced ?? file?.revision ?? ''}"` };
+  element('saved').textContent = '';
+  const request = { method: 'POST', headers, body: text };
+  const answer = await ask('save?' + encodeURIComponent(name), request);
+  const { message = 'Not saved.', revision, oldText, conflict } = answer ?? {};
+  if (revision) openedFiles[saving] = { name, revision, text };
+  if (answer !== null) await fillLesson();
+  if (oldText !== undefined) addStoredDrafts((await ask('drafts')) ?? []);
+  keepEditor();
+  if (opening !== saving) return;
+  element('saved').textContent = message;
+  if (conflict) offer('Replace that file', () => save(conflict));
+  if (oldText !== undefined) offer('Restore the old text', () => restore(oldText));
+}
+
+/** Adds a button to Save's message. */
+function offer(label, onclick) {
+  const button = Object.assign(document.createElement('button'), { textContent: label, onclick });
+  element('saved').append(button);
+}
+
+/** Puts a file's old text back, in the editor and on disk. */
+async function restore(text) {
+  changeScript(text, true);
+  await run('question');
+  await save();
 }
 
 /** Moves the time cursor to the line that the user clicked in the editor. */
@@ -92,6 +141,7 @@ function onKey(event) {
   if (isCommand && key === 'enter') command = run;
   else if (key === 'escape' && event.target === element('script'))
     command = () => element('run-now').focus();
+  else if (key === 'enter' && event.target === element('name')) command = save;
   else if (isTyping || event.altKey || document.querySelector('dialog[open]')) return;
   else if (isCommand && key === 'z') command = event.shiftKey ? redo : undo;
   else if (isCommand && key === 'y') command = redo;
@@ -106,7 +156,7 @@ function startControls() {
   element('test').after(element('scripts'));
   element('sidebar').prepend(element('sidebar-tools'));
   element('sidebar').append(element('editor'), element('output'));
-  element('caption').before(element('error'));
+  element('caption').before(element('file-change'), element('error'));
   element('transport').before(element('actions'));
   element('cluster-keys').append(element('playground-keys'));
   const buttons = {
@@ -116,16 +166,12 @@ function startControls() {
     'show-syntax': () => element('syntax').showModal(),
     undo,
     redo,
-    save,
+    save: () => save(),
+    'load-file': () => openEntry(menuEntry(openFile().name)),
     script: showLine,
   };
   for (const [id, command] of Object.entries(buttons)) element(id).onclick = command;
-  element('scripts').onchange = () => {
-    const chosen = menuEntries().find(({ value }) => value === element('scripts').value);
-    openScript(chosen?.text ?? newScript(), chosen?.value);
-    element('script').scrollTop = 0;
-    run('question');
-  };
+  element('scripts').onchange = () => openEntry(menuEntry(element('scripts').value));
   element('script').oninput = () => {
     keepEditor();
     showHistory();
@@ -134,7 +180,10 @@ function startControls() {
   element('script').onscroll = () => {
     element('line-numbers').scrollTop = element('script').scrollTop;
   };
-  element('name').oninput = keepEditor;
+  element('name').oninput = () => {
+    element('saved').textContent = ''; // its buttons are for the old name
+    keepEditor();
+  };
   addEventListener('pagehide', keepEditor);
   addEventListener('keydown', onKey);
 }
@@ -154,12 +203,13 @@ async function start() {
   const isFresh = element('script').value === '';
   if (isFresh) {
     // The file may have been saved since the command started.
-    const first = lesson.scripts.find(({ name }) => name === lesson.first?.name) ?? lesson.first;
-    startWith(first?.text ?? newScript());
-    setOpenFile(first?.name);
+    openedFiles[opening] = fileOnDisk(lesson.first?.name);
+    startWith((openFile() ?? lesson.first)?.text ?? newScript());
+    fillName();
   }
+  followFile();
   await run(isFresh ? 'question' : 'end');
-  followSolution();
+  followChanges();
 }
 
 /** For tests and benchmarks. */

@@ -1,6 +1,6 @@
 // Runs the script on the user's code, and hands the result to the viewer.
 
-import { element } from './elements.js';
+import { element, setAria } from './elements.js';
 import { keepEditor } from './files.js';
 import { commitTyping, keepHistory, travel } from './history.js';
 import { ask, showError } from './server.js';
@@ -43,7 +43,7 @@ export async function run(place = 'end') {
   if (number !== latest) return;
   setRunning(false);
   if (answer === null) return withdrawRun();
-  const { version, problem, printed, data } = answer;
+  const { version, isReady, problem, printed, data } = answer;
   if (data) {
     showRun(data, postponedPlace ?? (place === 'same step' && text !== shown.text ? 'end' : place));
     postponedPlace = undefined;
@@ -51,9 +51,20 @@ export async function run(place = 'end') {
   shown = data ? { data, text, version } : { ...shown, version };
   isWithdrawn = !data;
   showEdit();
+  // With no steps to list, the line that is wrong is the only thing to look at.
+  if (isReady && shown.data === null) showEditor(true);
   showError(data ? '' : problem.join('\n')); // otherwise the viewer shows the failure
   element('output').hidden = printed.length === 0;
   element('printed').textContent = printed.join('\n');
+}
+
+export function showEditor(isOn) {
+  document.body.classList.toggle('editing', isOn);
+  element('editor').hidden = !isOn;
+  setAria(element('show-editor'), 'pressed', isOn);
+  setAria(element('show-steps'), 'pressed', !isOn);
+  if (isOn) element('script').focus();
+  page.redraw();
 }
 
 export function withdrawRun() {

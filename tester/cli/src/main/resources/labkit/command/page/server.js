@@ -9,12 +9,17 @@ export let lesson = {
   forms: {},
   first: undefined,
   lab: '',
+  version: '',
 };
+
+/** The number of the latest request for the lesson. An earlier one may describe older files. */
+let latest = 0;
 
 /** Resolves to whether the server replied. */
 export async function fetchLesson() {
+  const number = ++latest;
   const answer = await ask('lesson');
-  lesson = answer ?? lesson;
+  if (answer !== null && number === latest) lesson = answer;
   return answer !== null;
 }
 
@@ -33,10 +38,10 @@ export function showError(text) {
 }
 
 /** Asks the server. If it refuses or cannot be reached, shows why and returns null. */
-export async function ask(what, options, read = (response) => response.json()) {
+export async function ask(what, options) {
   try {
     const response = await fetch(what, options);
-    if (response.ok) return await read(response);
+    if (response.ok) return await response.json();
     showError(await response.text());
   } catch {
     showError(
