@@ -266,7 +266,8 @@ class CodeViewTest extends BrowserTest {
         "waiter.result.complete(waiter.id == op.id() ? new Done(value) : new WrongLeader());";
     String signal = "synchronized (waiter.result) {\nwaiter.result.notifyAll();\n}";
     String wait = "return result.get();";
-    String poll = "synchronized (result) {\nwhile (!result.isDone()) {\nresult.wait(100);\n}\n}\n";
+    String poll =
+        "synchronized (result) {\nresult.notifyAll();\nwhile (!result.isDone()) {\nresult.wait(100);\n}\n}\n";
     openPage(
         "hang",
         List.of(
@@ -288,7 +289,8 @@ class CodeViewTest extends BrowserTest {
     press("t", "End", "c");
     assertThat(textOf("code-enders"))
         .doesNotContain("Waiting since", "before this wait began")
-        .contains("In this loop since", "while the thread was in this loop");
+        .contains(
+            "In this loop since", "before this loop began", "while the thread was in this loop");
     double endMicros = number("page.cursor.micros");
     press("]");
     assertThat(number("page.cursor.micros")).isEqualTo(endMicros);

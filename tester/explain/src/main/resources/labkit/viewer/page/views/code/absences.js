@@ -108,12 +108,16 @@ function waitingSince(wait) {
     : `In this loop since ${at(microsOfStep(repetition.first))}, and in its latest wait since ${latest}`;
 }
 
-/** How a time before a wait relates to it. "Before this wait began" suggests a lost wakeup. */
-function timeBefore(wait, micros) {
+/** Many steps share a microsecond, so only their order can tell. An omitted step has just its time. */
+const ranBefore = (run, step) =>
+  run.step >= 0 ? run.step < step : run.micros < microsOfStep(step);
+
+/** How a run before a wait relates to it. "Before this wait began" suggests a lost wakeup. */
+function timeBefore(wait, run) {
   const repetition = repetitionOf(wait);
   if (!repetition) return 'before this wait began';
   if (repetition.first === undefined) return 'before its latest wait in this loop';
-  return micros < microsOfStep(repetition.first)
+  return ranBefore(run, repetition.first)
     ? 'before this loop began'
     : 'while the thread was in this loop';
 }
@@ -127,8 +131,8 @@ function enderItem(site, wait, isBlocked) {
   }
   const end = stepsBeside(wait).find((it) => it > wait) ?? wait;
   if (isBlocked || last.micros < trace.steps[end].micros) {
-    const isEarlier = last.micros < microsOfStep(startOf(wait));
-    const order = isEarlier ? timeBefore(wait, last.micros) : 'after this wait began';
+    const isEarlier = ranBefore(last, startOf(wait));
+    const order = isEarlier ? timeBefore(wait, last) : 'after this wait began';
     const heading = `Last ran at ${at(last.micros)}, ${order}`;
     return quotedSite(site, last.step, heading, { absent: isBlocked ? site : undefined });
   }
@@ -136,6 +140,6 @@ function enderItem(site, wait, isBlocked) {
   const heading =
     near === undefined
       ? `Last ran at ${at(last.micros)}, after this wait`
-      : `Ran at ${at(trace.steps[near].micros)}, ${near < startOf(wait) ? timeBefore(wait, microsOfStep(near)) : 'during this wait'}`;
+      : `Ran at ${at(trace.steps[near].micros)}, ${near < startOf(wait) ? timeBefore(wait, { step: near }) : 'during this wait'}`;
   return quotedSite(site, near ?? last.step, heading);
 }
