@@ -78,7 +78,8 @@ final class Playground {
     Path beside = argument.resolveSibling(script.name());
     Path inLab = project.scripts().resolve(labPackage).resolve(script.name());
     boolean isLookedUp = argument.getParent() == null && !Files.isRegularFile(argument);
-    return Stream.of(isLookedUp ? inLab : beside, argument.resolve(script.name()), beside)
+    Path inScripts = project.scripts().resolve(script.name());
+    return Stream.of(isLookedUp ? inLab : beside, argument.resolve(script.name()), beside, inScripts)
         .filter(Files::isRegularFile)
         .findFirst();
   }
