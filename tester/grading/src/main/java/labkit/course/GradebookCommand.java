@@ -2,10 +2,17 @@ package labkit.course;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import labkit.UsageException;
 import labkit.course.gradebook.GradebookExport;
 import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookOptions;
+import labkit.grader.Assignment;
+import labkit.grader.Assignment.PlanConflict;
 import labkit.grader.ResultsFolder;
+import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.TestList;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,7 +30,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:every student has a grade and feedback",
       "1:the files were written, but something that it lists needs your attention",
-      "2:nothing was written: an argument or file is invalid, or an earlier output was edited"
+      "2:nothing was written: an input is invalid or out of date, or an output was edited"
     })
 final class GradebookCommand extends GraderCommand.Subcommand {
 
@@ -39,7 +46,7 @@ final class GradebookCommand extends GraderCommand.Subcommand {
   @Option(
       names = "--column",
       paramLabel = "HEADING",
-      description = "The column to fill in. Default: Grade, or the only assignment.")
+      description = "The column to fill in. Default: Grade, or the one named after the plan.")
   private @Nullable String column;
 
   @Option(
@@ -56,13 +63,27 @@ final class GradebookCommand extends GraderCommand.Subcommand {
 
   @Override
   public Integer call() throws IOException {
-    ResultsFolder results = GraderCommand.openResults(out);
+    Assignment assignment = MakeVariables.assignments().findGraded(out, null);
+    Optional<PlanConflict> conflict = assignment.findPlanConflict();
+    if (conflict.filter(PlanConflict::isResolvable).isPresent()) {
+      throw new UsageException(conflict.get().message());
+    }
+    ResultsFolder results = assignment.results();
     TestList testList = TestList.read(project());
     GradebookOptions options = new GradebookOptions(column, idColumn, points);
     GradebookFindings findings =
         results.locks().call(() -> GradebookExport.write(results.path(), file, options, testList));
     System.out.print(findings.text());
-    new ClassOutputs(results).printAuditWarnings(testList);
-    return findings.isComplete() ? GraderCommand.EXIT_OK : GraderCommand.EXIT_PARTIALLY_GRADED;
+    ClassOutputs outputs = new ClassOutputs(results);
+    outputs.printAuditWarnings(testList);
+    // A waiver under a mistyped ID leaves its student with the wrong grade.
+    List<String> doubts =
+        new ArrayList<>(
+            outputs.unknownIdNotes(PlanFile.readUnchecked(results.planFile()), List.of()));
+    conflict.ifPresent(it -> doubts.add("note: " + it.message()));
+    doubts.forEach(System.err::println);
+    return findings.isComplete() && doubts.isEmpty()
+        ? GraderCommand.EXIT_OK
+        : GraderCommand.EXIT_PARTIALLY_GRADED;
   }
 }

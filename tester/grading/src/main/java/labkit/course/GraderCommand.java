@@ -231,7 +231,13 @@ public final class GraderCommand {
   /** Opens the results of an assignment, which the user may name in any way. */
   static ResultsFolder openResults(String typed) throws IOException {
     Assignment assignment = MakeVariables.assignments().findGraded(typed, null);
-    assignment.findUnappliedChange().ifPresent(System.err::println);
+    try {
+      assignment
+          .findPlanConflict()
+          .ifPresent(conflict -> System.err.println("note: " + conflict.message()));
+    } catch (UsageException _) {
+      // The commands that need a plan say what is wrong with it.
+    }
     return assignment.results();
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import labkit.UsageException;
 import labkit.grader.grades.AssignmentFile;
-import labkit.grader.grades.GraderFiles;
+import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SeedRounds;
 import labkit.grader.grades.SubmissionResult;
@@ -99,20 +99,33 @@ public record Assignment(Path planFile, Path keyFile, ResultsFolder results) {
     stored.withRounds(rounds).write(results.path());
   }
 
-  /** A note if the plan has been edited since grading, and the grader's copy of it has not. */
-  public Optional<String> findUnappliedChange() throws IOException {
-    try {
-      boolean isChanged =
-          AssignmentFile.read(results.path()).plan() != null
-              && !PlanFile.readUnchecked(planFile)
-                  .equals(PlanFile.readUnchecked(results.planFile()))
-              && !new GraderFiles(results.path()).isEdited(results.planFile());
-      return Optional.of(
-              "note: %s has changed, but these grades still follow %s; grade the class again to apply it"
-                  .formatted(planFile, results.planFile()))
-          .filter(_ -> isChanged);
-    } catch (UsageException _) {
-      return Optional.empty(); // the commands that need a plan say what is wrong with it
+  /**
+   * Says what to do if the plan and the grader's copy of it differ, since nothing tells which one
+   * the grades should follow. A plan with another name has moved on to the next assignment.
+   *
+   * @throws UsageException if either is not a valid plan
+   */
+  public Optional<PlanConflict> findPlanConflict() throws IOException {
+    if (Files.notExists(planFile)) {
+      return Optional.empty();
     }
+    Plan plan = PlanFile.readUnchecked(planFile);
+    Plan copy = PlanFile.readUnchecked(results.planFile());
+    if (plan.equals(copy) || !plan.name().equals(copy.name())) {
+      return Optional.empty();
+    }
+    boolean hasSameTests = plan.writtenFor().isSameAs(copy.writtenFor());
+    String message =
+        hasSameTests
+            ? "%s differs from the grader's copy, %s; copy the one that should count over the other, and grade again"
+                .formatted(planFile, results.planFile())
+            : "%s is for %s, but the grades in %s come from %s; check that these are the right results"
+                .formatted(planFile, plan.writtenFor(), results.path(), copy.writtenFor());
+    return Optional.of(new PlanConflict(message, hasSameTests));
   }
+
+  /**
+   * @param isResolvable false if the plan is for other tests, and so cannot apply to these results
+   */
+  public record PlanConflict(String message, boolean isResolvable) {}
 }

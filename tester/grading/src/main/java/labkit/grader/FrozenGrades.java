@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import labkit.UsageException;
-import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.Audits;
 import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.IntakeFile;
@@ -60,13 +58,7 @@ record FrozenGrades(ResultsFolder folder, Plan plan, TestList testList, String o
     Path row = folder.submissionFolder(id);
     Optional<SubmissionResult> grade =
         SubmissionResult.tryRead(row).filter(it -> it.points().isPresent() && !it.isOutdated());
-    if (grade.isEmpty()) {
-      return false;
-    }
-    List<String> waived = plan.waivedTests(id);
-    List<String> waivedThen = AboutFile.read(row).map(AboutFile::waivedTests).orElse(waived);
-    return !grade.get().plan().hash().equals(plan.hash())
-        || !Set.copyOf(waivedThen).equals(Set.copyOf(waived));
+    return grade.isPresent() && !grade.get().follows(plan, row);
   }
 
   @Override

@@ -44,7 +44,7 @@ final class Gradebook {
   Gradebook(Path folder, TestList testList) {
     out = new ResultsFolder(folder);
     this.testList = testList;
-    plan = DefaultPlan.of(testList, List.of("3A"), 1);
+    plan = DefaultPlan.of(testList, List.of("3A"), 1).withName("lab4");
   }
 
   void allow(Map<String, List<String>> waivers) {

@@ -113,10 +113,29 @@ class GradebookColumnsTest {
     assertThat(export(roster, "Lab 2", null).lines(Kind.UNCERTAIN)).hasSize(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Username,? [Total Pts: 50 Score] |7\nada,",
+        "Username,? Points Grade <Numeric MaxPoints:50>\nada,",
+        "Student,ID,SIS Login ID,? (7)\nPoints Possible,,,50\nAda,1,ada,"
+      })
+  void choosesOnlyAColumnThatIsNamedAfterThePlan(String download) throws IOException {
+    for (String title : List.of("Lab 3", "Lab 40", "Lab 4B", "Lab 4 design")) {
+      assertThatThrownBy(() -> export(download.replace("?", title), null, null))
+          .hasMessageContaining("--column");
+    }
+    assertThat(course.graded).doesNotExist();
+    for (String title : List.of("Lab 4", "LAB4: Key/value service")) {
+      export(download.replace("?", title), null, null);
+      assertThat(course.graded).content().endsWith("ada,40\n");
+    }
+  }
+
   @Test
   void neverAddsAColumnBesideAnLmsAssignment() throws IOException {
     String one = "Username," + BLACKBOARD;
-    export(one + "\nada,", null, null);
+    export(one + "\nada,", "Lab 2", null);
     assertThat(course.graded).hasContent(one + "\nada,40");
     assertThatThrownBy(() -> export(one + "\nada,", "Lab 3", null))
         .hasMessageContaining(BLACKBOARD);
@@ -128,19 +147,17 @@ class GradebookColumnsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Needs Grading, 40, 0, 0",
-    "Needs Marking, 40, 0, 0",
-    "Needs Grading(40.00), 40, 0, 0",
-    "Needs Grading(12.00), 40, 1, 0",
-    "In Progress, In Progress, 0, 1",
-    "Exempt, Exempt, 0, 1",
+    "Needs Grading, 40, 0",
+    "Needs Marking, 40, 0",
+    "Needs Grading(40.00), 40, 0",
+    "Needs Grading(12.00), 12, 1",
+    "In Progress, In Progress, 1",
+    "Exempt, Exempt, 1",
   })
-  void replacesOnlyPlaceholders(String cell, String after, int changed, int skipped)
-      throws IOException {
+  void replacesOnlyPlaceholders(String cell, String after, int skipped) throws IOException {
     String start = "Username," + BLACKBOARD + "\nada,";
-    GradebookFindings findings = export(start + cell, null, null);
+    GradebookFindings findings = export(start + cell, "Lab 2", null);
     assertThat(course.graded).hasContent(skipped == 0 ? start + after : "Username," + BLACKBOARD);
-    assertThat(findings.lines(Kind.CHANGED)).hasSize(changed);
     assertThat(findings.lines(Kind.NOT_FILLED_IN)).hasSize(skipped);
   }
 
@@ -151,7 +168,7 @@ class GradebookColumnsTest {
         OrgDefinedId,Username,Lab 2 Points Grade <Numeric MaxPoints:50>,End-of-Line Indicator\r
         #,#ada,?,#\r
         """;
-    export(export.replace("?", "") + "#,#bob,,#\r\n", null, null);
+    export(export.replace("?", "") + "#,#bob,,#\r\n", "Lab 2", null);
     assertThat(Files.readString(course.graded)).isEqualTo(export.replace("?", "40"));
   }
 

@@ -148,7 +148,7 @@ class GradebookDeliveryTest {
   private static String header(Assignment assignment) {
     return switch (assignment) {
       case CANVAS ->
-          "Student,ID,SIS User ID,SIS Login ID,Section,Lab (7)\n    Points Possible,,,,,200.00\n";
+          "Student,ID,SIS User ID,SIS Login ID,Section,Lab 4 (7)\n    Points Possible,,,,,200.00\n";
       case MOODLE -> "Identifier,Full name,ID number,Grade,Maximum grade\n";
       case MOODLE_GROUPS, OLDER_MOODLE_GROUPS -> "Identifier,Full name,Group,Grade,Maximum grade\n";
       case ROSTER -> "Name,ID\n";
@@ -202,7 +202,7 @@ class GradebookDeliveryTest {
   private static Map<String, String> importGrades(Assignment assignment, GradedCourse course)
       throws IOException {
     return switch (assignment) {
-      case CANVAS -> LmsImporters.grades(course.graded, "ID", "Lab (7)");
+      case CANVAS -> LmsImporters.grades(course.graded, "ID", "Lab 4 (7)");
       case MOODLE, MOODLE_GROUPS, OLDER_MOODLE_GROUPS ->
           LmsImporters.grades(course.graded, "Identifier", "Grade");
       case ROSTER -> LmsImporters.grades(course.graded, "ID", "Grade");

@@ -77,8 +77,13 @@ class GradebookFilesTest {
   @Test
   void readsNumbersThatASpreadsheetReformatted() throws IOException {
     GradedCourse course = course();
-    course.export("ID,Grade\n42.0,1.25E+01\nada,\"1,000.00\"");
-    assertThat(course.graded).hasContent("ID,Grade\n42.0,100\nada,75\n");
+    String roster = "ID,Grade\n42.0,\"1,000.00\"\nada,7.5E+02";
+    assertThat(
+            course
+                .export(roster.getBytes(UTF_8), new GradebookOptions(null, null, "1000"))
+                .isComplete())
+        .isTrue();
+    assertThat(course.graded).hasContent("ID,Grade\n");
   }
 
   @Test
@@ -111,7 +116,7 @@ class GradebookFilesTest {
             "ID" + "\n".repeat(100_001),
             points + "\"1,000\"\nA,1,ada,A,",
             points + "10\nA,1,ada,A,\nB,1,bob,A,",
-            CANVAS.strip() + ",Lab 5 (8)\nA,1,ada,A,,",
+            CANVAS.strip().replace("4", "3") + ",Lab 5 (8)\nA,1,ada,A,,",
             "ID,Student,SIS Login ID\n1,A,ada",
             "Identifier,Grade,Scale\nParticipant 1,,Pass",
             "Identifier,Grade,Maximum grade\nParticipant 1,,5\nParticipant 1,,5")) {

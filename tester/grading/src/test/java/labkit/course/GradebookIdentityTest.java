@@ -71,8 +71,8 @@ class GradebookIdentityTest {
 
     GradebookFindings inCanvas =
         course.export(
-            "Student,ID,SIS User ID,SIS Login ID,Lab (7)\nPoints Possible,,,,100\n" + rows);
-    assertThat(LmsImporters.grades(course.graded, "ID", "Lab (7)").keySet()).isEqualTo(expected);
+            "Student,ID,SIS User ID,SIS Login ID,Lab 4 (7)\nPoints Possible,,,,100\n" + rows);
+    assertThat(LmsImporters.grades(course.graded, "ID", "Lab 4 (7)").keySet()).isEqualTo(expected);
     assertThat(inCanvas.lines(Kind.UNCERTAIN)).hasSize(doubts);
 
     GradebookFindings inRoster = course.export("Name,Canvas ID,Section,Room,Grade\n" + rows);
@@ -93,12 +93,12 @@ class GradebookIdentityTest {
     GradebookFindings findings =
         course.export(
             """
-            Student,ID,SIS User ID,SIS Login ID,Lab (7)
+            Student,ID,SIS User ID,SIS Login ID,Lab 4 (7)
             Points Possible,,,,100
             Ada,101,102,ada,
             Bob,102,555,bob,
             """);
-    assertThat(LmsImporters.grades(course.graded, "SIS Login ID", "Lab (7)"))
+    assertThat(LmsImporters.grades(course.graded, "SIS Login ID", "Lab 4 (7)"))
         .containsOnlyKeys("bob");
     assertThat(findings.lines(Kind.NO_STUDENT))
         .singleElement()

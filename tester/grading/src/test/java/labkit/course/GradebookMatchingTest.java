@@ -88,7 +88,7 @@ class GradebookMatchingTest {
                 G,12345,,,1,,
                 """);
     assertThat(LmsImporters.grades(course.graded, "Student", "Lab 4 (7)"))
-        .isEqualTo(Map.of("A", "10.00", "B", "10.2", "E", "11"));
+        .isEqualTo(Map.of("E", "11"));
     assertThat(LmsImporters.pages(course.manualFeedback)).containsOnlyKeys("105_row8.html");
     GoldenFile.assertMatches(
         "gradebook-findings", findings.text().replace(course.input.getParent() + "/", ""));
@@ -246,7 +246,9 @@ class GradebookMatchingTest {
             new FailureGroup("FATAL", "no leader", "", null, 1, 2, "b"));
     SubmissionResult result =
         Samples.result(
-            "twin", new TestResult("TestInitialElection3A", "3A", 1, 3, 0, 1, 0, 0, 5, failures));
+            "twin",
+            course.plan(),
+            new TestResult("TestInitialElection3A", "3A", 1, 3, 0, 1, 0, 0, 5, failures));
     result.write(course.out.resolve("twin"));
     new IntakeFile("twin", "class", result.submissionHash(), "kit", Status.GRADED, List.of(), null)
         .write(course.out.resolve("twin"));
@@ -272,7 +274,9 @@ class GradebookMatchingTest {
     FailureGroup notSearched = new FailureGroup("PANIC", "null", "", null, 1, 2, "b");
     SubmissionResult result =
         Samples.result(
-            "ada", new TestResult(test, "3A", 1, 3, 0, 1, 0, 0, 5, List.of(found, notSearched)));
+            "ada",
+            course.plan(),
+            new TestResult(test, "3A", 1, 3, 0, 1, 0, 0, 5, List.of(found, notSearched)));
     Path row = course.out.resolve("ada");
     result.write(row);
     new IntakeFile("ada", "class", result.submissionHash(), "kit", Status.GRADED, List.of(), null)

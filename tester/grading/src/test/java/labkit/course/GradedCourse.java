@@ -12,6 +12,8 @@ import java.util.TreeMap;
 import labkit.course.gradebook.GradebookExport;
 import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookOptions;
+import labkit.grader.ResultsFolder;
+import labkit.grader.grades.Plan;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.TestArchives;
 import org.apache.commons.io.function.Uncheck;
@@ -54,6 +56,10 @@ final class GradedCourse {
     Path zip = TestArchives.put(folder, "batch" + ++batches + ".zip", TestArchives.zip(entries));
     new Gradebook(out, TESTS).grade(zip);
     return zip;
+  }
+
+  Plan plan() throws IOException {
+    return new ResultsFolder(out).readPlan(TESTS);
   }
 
   GradebookFindings export(String csv) throws IOException {

@@ -19,6 +19,7 @@ import labkit.files.FileTree;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -224,10 +225,39 @@ class AssignmentTest extends GradingTestBase {
 
   @Test
   void saysThatAnEditedPlanHasNotBeenApplied() throws Exception {
-    assertThat(merge().err()).doesNotContain("has changed");
+    assertThat(merge().err()).doesNotContain("differs");
     writePlan(PLAN.replace("\"points\": 6", "\"points\": 16"));
 
-    assertThat(merge().err()).contains("plan.json has changed, but these grades still follow");
+    assertThat(merge().err()).contains("plan.json differs from the grader's copy");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plan.json", "out/plan.json", "plan.json out/plan.json"})
+  void theGradebookGetsNoGradeFromBeforeAWaiver(String editedCopies) throws Exception {
+    String waiver = "{\"allowed\": {\"bob\": [\"TestInitialElection3A\"]},";
+    for (String copy : StringUtils.split(editedCopies)) {
+      Path file = folder.resolve(copy);
+      Files.writeString(file, Files.readString(file).replaceFirst("\\{", waiver));
+    }
+    Path roster = Files.writeString(folder.resolve("roster.csv"), "ID\nada\nbob\n");
+    Path graded = folder.resolve("roster-graded.csv");
+    assertThat(grade("gradebook", out.toString(), roster.toString()).status()).isNotZero();
+    assertThat(Files.exists(graded) ? Files.readString(graded) : "").doesNotContain("bob");
+
+    writePlan(PLAN.replaceFirst("\\{", waiver));
+    assertThat(run().status()).isZero();
+    assertThat(grade("gradebook", out.toString(), roster.toString()).status()).isZero();
+    assertThat(graded).content().contains("bob,4");
+  }
+
+  @Test
+  void aWaiverForNobodyNeedsAttentionBeforeTheGradesAreImported() throws Exception {
+    writePlan(PLAN.replaceFirst("\\{", "{\"allowed\": {\"Bob\": [\"TestBasic4A\"]},"));
+    run();
+    Path roster = Files.writeString(folder.resolve("roster.csv"), "ID\nada\nbob\n");
+    assertThat(grade("gradebook", out.toString(), roster.toString()).combined())
+        .contains("did you mean bob?")
+        .endsWith("status 1");
   }
 
   @Test

@@ -28,7 +28,11 @@ final class CanvasGradebook extends Layout {
   private final List<LmsFileName> uploads;
   private final IdIndex users;
 
-  CanvasGradebook(Sheet sheet, List<StoredSubmission> submissions, GradebookOptions options) {
+  CanvasGradebook(
+      Sheet sheet,
+      List<StoredSubmission> submissions,
+      String assignment,
+      GradebookOptions options) {
     int userColumn = sheet.column("ID").orElseThrow();
     StudentNames names = StudentNames.in(sheet);
     if (!names.columns().contains(0) || userColumn != (names.columns().contains(1) ? 2 : 1)) {
@@ -51,7 +55,7 @@ final class CanvasGradebook extends Layout {
             names,
             submissions);
     Optional<Row> points = sheet.body().stream().filter(CanvasGradebook::isPointsRow).findFirst();
-    int column = findAssignment(sheet, options.column());
+    int column = findAssignment(sheet, assignment, options.column());
     String maximum = points.map(row -> row.get(column)).orElse("");
     super(sheet, students, names, authors, GradeColumn.outOf(maximum, sheet, column, options));
     this.userColumn = userColumn;
@@ -69,7 +73,7 @@ final class CanvasGradebook extends Layout {
     return row.get(0).equalsIgnoreCase(POINTS_POSSIBLE);
   }
 
-  private static int findAssignment(Sheet sheet, @Nullable String wanted) {
+  private static int findAssignment(Sheet sheet, String assignment, @Nullable String wanted) {
     List<Integer> all = sheet.columns(ASSIGNMENT.asMatchPredicate());
     if (all.isEmpty()) {
       throw sheet.error(
@@ -77,7 +81,10 @@ final class CanvasGradebook extends Layout {
     }
     List<Integer> chosen =
         all.stream()
-            .filter(it -> wanted == null || hasTitle(sheet.heading(it), Sheet.normalize(wanted)))
+            .filter(it ->
+                wanted == null
+                    ? ColumnHeading.isNamedAfter(titleIn(sheet.heading(it)), assignment)
+                    : hasTitle(sheet.heading(it), Sheet.normalize(wanted)))
             .toList();
     if (chosen.size() != 1) {
       throw GradeColumn.askForColumn(sheet, chosen.isEmpty() ? all : chosen);
@@ -86,8 +93,11 @@ final class CanvasGradebook extends Layout {
   }
 
   private static boolean hasTitle(String heading, String title) {
-    return heading.equalsIgnoreCase(title)
-        || ASSIGNMENT.matcher(heading).replaceFirst("$1").equalsIgnoreCase(title);
+    return heading.equalsIgnoreCase(title) || titleIn(heading).equalsIgnoreCase(title);
+  }
+
+  private static String titleIn(String heading) {
+    return ASSIGNMENT.matcher(heading).replaceFirst("$1");
   }
 
   @Override

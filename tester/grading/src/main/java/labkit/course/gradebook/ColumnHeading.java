@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * A roster's heading, split into the assignment's title and what it says about the grades.
@@ -79,6 +80,11 @@ record ColumnHeading(String title, String scale, boolean isFromLms) {
   /** Ignores case, spaces, hyphens and underscores. */
   boolean hasTitle(String wanted) {
     return simplify(title).equals(simplify(wanted));
+  }
+
+  /** Whether a title is an assignment's name, such as lab4, apart from a subtitle after a colon. */
+  static boolean isNamedAfter(String title, String assignment) {
+    return simplify(StringUtils.substringBefore(title, ':')).equals(simplify(assignment));
   }
 
   boolean statesPoints() {

@@ -3,6 +3,7 @@ package labkit.course.gradebook;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -28,6 +29,8 @@ import labkit.course.results.ClassResults;
 import labkit.events.Plurals;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.PlainText;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -52,6 +55,7 @@ public final class GradebookExport {
   private static final double ROUNDING = 0.005;
 
   private final Layout layout;
+  private final SentGrades sent;
   private final IOFunction<SubmissionResult, String> feedbackPages;
   private final GradebookFindings findings = new GradebookFindings();
   private final Map<String, byte[]> feedback = new LinkedHashMap<>();
@@ -60,8 +64,12 @@ public final class GradebookExport {
   private final double highestEarlierGrade;
   private final List<Row> graded = new ArrayList<>();
 
-  private GradebookExport(Layout layout, IOFunction<SubmissionResult, String> feedbackPages) {
+  private int upToDate;
+
+  private GradebookExport(
+      Layout layout, SentGrades sent, IOFunction<SubmissionResult, String> feedbackPages) {
     this.layout = layout;
+    this.sent = sent;
     this.feedbackPages = feedbackPages;
     highestEarlierGrade =
         layout.students.stream()
@@ -74,7 +82,8 @@ public final class GradebookExport {
   /**
    * Writes the outputs beside {@code file}.
    *
-   * @throws UsageException if the file is unusable or an output was edited; nothing is written
+   * @throws UsageException if the file is unusable or out of date, or an output was edited; nothing
+   *     is written
    */
   public static GradebookFindings write(
       Path resultsFolder, Path file, GradebookOptions options, TestList testList)
@@ -87,15 +96,17 @@ public final class GradebookExport {
       throw sheet.error("there are no students below the header; download the file again");
     }
     ClassResults all = ClassResults.read(resultsFolder);
-    List<StoredSubmission> submissions = StoredSubmission.readAll(all);
+    Plan plan = PlanFile.readUnchecked(resultsFolder.resolve(PlanFile.NAME));
+    List<StoredSubmission> submissions = StoredSubmission.readAll(all, plan);
     if (submissions.isEmpty()) {
       throw new UsageException(resultsFolder + " has no submissions; grade the class first");
     }
-    Layout layout = Layout.of(sheet, submissions, options);
+    Layout layout = Layout.of(sheet, submissions, plan.name(), options);
     // These pages go to students, so they contain no secret seed, even after reveal.
     var pages = ClassReport.feedback(all, testList, ReplaysFile::withoutRevealed);
-    GradebookExport export = new GradebookExport(layout, pages);
+    GradebookExport export = new GradebookExport(layout, new SentGrades(resultsFolder), pages);
     Map<Row, List<StoredSubmission>> byStudent = export.match(submissions);
+    export.requireFresh(file);
     for (Row student : layout.students) {
       export.addStudent(student, byStudent.getOrDefault(student, List.of()));
     }
@@ -103,6 +114,21 @@ public final class GradebookExport {
     export.listEdits(all, testList);
     export.save(new OutputFiles(resultsFolder, file));
     return export.findings;
+  }
+
+  /** An older download shows neither the imported grades nor what people have made of them. */
+  private void requireFresh(Path download) throws IOException {
+    List<String> students = layout.students.stream().map(this::key).toList();
+    if (!layout.sheet.isAdded(layout.gradeColumn.index())
+        && sent.hasSentSince(Files.getLastModifiedTime(download).toInstant(), students)) {
+      throw layout.sheet.error(
+          "this file is older than the last grades written for its students, so an import could undo later changes; download it again");
+    }
+  }
+
+  /** Identifies a student from one download to the next. */
+  private String key(Row student) {
+    return StringUtils.defaultIfEmpty(layout.id(student), layout.names.of(student));
   }
 
   private Map<Row, List<StoredSubmission>> match(List<StoredSubmission> submissions) {
@@ -148,6 +174,13 @@ public final class GradebookExport {
           "grading of %s has not finished; run the grader again".formatted(submission.id()));
       return;
     }
+    if (!submission.followsPlan()) {
+      leaveOut(
+          student,
+          "the plan has changed since %s was graded; run the grader again"
+              .formatted(submission.id()));
+      return;
+    }
     if (result.status() == Status.GRADED) {
       fillIn(student, layout.gradeColumn.scale(result));
       if (!result.isDecided()) {
@@ -164,28 +197,31 @@ public final class GradebookExport {
     }
   }
 
+  /** Fills in a blank, or replaces the grader's own grade. Anything else is a person's decision. */
   private void fillIn(Row student, BigDecimal grade) {
     GradeColumn column = layout.gradeColumn;
     String cell = student.get(column.index());
     String before = GradeColumn.withoutPlaceholder(cell);
     String after = column.format(grade);
-    boolean isBlank = before.isEmpty();
     Optional<BigDecimal> existing = GradeColumn.parse(before);
-    boolean isSame = existing.isPresent() && existing.get().compareTo(grade) == 0;
+    boolean isSame = existing.filter(it -> it.compareTo(grade) == 0).isPresent();
+    boolean isOurs = isSame || existing.filter(it -> sent.isLatest(key(student), it)).isPresent();
     if (isSame && before.equals(cell)) {
-      graded.add(student);
-    } else if (!isBlank && existing.isEmpty()) { // such as EX, for an excused student
-      leaveOut(
-          student,
-          "earned %s, but the cell says %s; clear it to have it filled in"
-              .formatted(after, Sheet.quote(cell)));
+      sent.addConfirmed(key(student), grade);
+      upToDate++;
     } else if (layout.isLocked(student)) {
       leaveOut(
           student, "earned %s, but the LMS does not allow this grade to change".formatted(after));
+    } else if (!before.isEmpty() && !isOurs) {
+      leaveOut(
+          student,
+          "earned %s, but the cell says %s, which the grader did not write last; clear it to have it filled in"
+              .formatted(after, Sheet.quote(cell)));
     } else {
       student.set(column.index(), after);
       graded.add(student);
-      if (!isBlank && !isSame) {
+      sent.addSent(key(student), grade);
+      if (!before.isEmpty() && !isSame) {
         findings.add(Kind.CHANGED, "%s: %s -> %s".formatted(describe(student), before, after));
       }
     }
@@ -282,6 +318,11 @@ public final class GradebookExport {
                     .maxPoints()
                     .map(max -> "scaled to " + column.format(max) + " points")
                     .orElse("without scaling")));
+    if (upToDate > 0) {
+      findings.addSummary(
+          "Left out %s that the file already has."
+              .formatted(Plurals.of(upToDate, "grade", "grades")));
+    }
     for (String prefix : layout.authors.prefixes()) {
       findings.addSummary(
           "Matched submissions by what follows %s in their names.".formatted(Sheet.quote(prefix)));
@@ -299,5 +340,6 @@ public final class GradebookExport {
       findings.addSummary("Feedback to send yourself: " + files.path(Output.MANUAL_FEEDBACK));
     }
     files.write(contents);
+    sent.save(files.path(Output.GRADES));
   }
 }

@@ -31,14 +31,18 @@ abstract sealed class Layout permits CanvasGradebook, MoodleWorksheet, PlainRost
     this.gradeColumn = gradeColumn;
   }
 
-  /** Recognizes a sheet. */
-  static Layout of(Sheet sheet, List<StoredSubmission> submissions, GradebookOptions options) {
+  /** Recognizes a sheet, and finds the column for the assignment with this name. */
+  static Layout of(
+      Sheet sheet,
+      List<StoredSubmission> submissions,
+      String assignment,
+      GradebookOptions options) {
     if (CanvasGradebook.recognizes(sheet)) {
-      return new CanvasGradebook(sheet, submissions, options);
+      return new CanvasGradebook(sheet, submissions, assignment, options);
     }
     return MoodleWorksheet.recognizes(sheet, submissions)
         ? new MoodleWorksheet(sheet, submissions, options)
-        : new PlainRoster(sheet, submissions, options);
+        : new PlainRoster(sheet, submissions, assignment, options);
   }
 
   /** Such as "a Canvas gradebook". */

@@ -23,7 +23,11 @@ final class PlainRoster extends Layout {
   /** The columns whose headings say that they hold Canvas's user numbers. */
   private final IdIndex canvasUsers;
 
-  PlainRoster(Sheet sheet, List<StoredSubmission> submissions, GradebookOptions options) {
+  PlainRoster(
+      Sheet sheet,
+      List<StoredSubmission> submissions,
+      String assignment,
+      GradebookOptions options) {
     List<Row> students =
         sheet.body().stream().filter(row -> !RosterColumns.isMaximumRow(sheet, row)).toList();
     for (int column : sheet.idColumns()) {
@@ -32,7 +36,8 @@ final class PlainRoster extends Layout {
     IdIndex ids = IdIndex.of(sheet, students, sheet.idColumns());
     StudentNames names = StudentNames.in(sheet);
     AuthorIndex authors = new AuthorIndex(ids, new IdIndex(), names, submissions);
-    super(sheet, students, names, authors, RosterColumns.findGradeColumn(sheet, options));
+    super(
+        sheet, students, names, authors, RosterColumns.findGradeColumn(sheet, assignment, options));
     this.ids = ids;
     canvasUsers =
         IdIndex.of(

@@ -38,9 +38,9 @@ final class RosterColumns {
     this.options = options;
   }
 
-  static GradeColumn findGradeColumn(Sheet sheet, GradebookOptions options) {
+  static GradeColumn findGradeColumn(Sheet sheet, String assignment, GradebookOptions options) {
     RosterColumns columns = new RosterColumns(sheet, options);
-    return columns.withScale(columns.findOrAdd());
+    return columns.withScale(columns.findOrAdd(assignment));
   }
 
   /** As in {@code Points Possible,,50}. A student can be called Max, though. */
@@ -57,7 +57,7 @@ final class RosterColumns {
 
   // ---- The column
 
-  private int findOrAdd() {
+  private int findOrAdd(String assignment) {
     String wanted = Sheet.normalize(Objects.requireNonNullElse(options.column(), "Grade"));
     Optional<Integer> exact = sheet.column(wanted);
     if (exact.isPresent()) {
@@ -66,7 +66,7 @@ final class RosterColumns {
     List<Integer> assignments = columns(ColumnHeading::isFromLms);
     List<Integer> found = columns(heading -> heading.hasTitle(wanted));
     if (found.isEmpty() && options.column() == null) {
-      found = assignments;
+      found = columns(heading -> ColumnHeading.isNamedAfter(heading.title(), assignment));
     }
     // Brightspace can export one assignment both in points and as a letter.
     List<Integer> inPoints = found.stream().filter(it -> heading(it).statesPoints()).toList();

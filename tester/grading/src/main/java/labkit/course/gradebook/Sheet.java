@@ -42,6 +42,7 @@ final class Sheet {
   private final char delimiter;
   private final List<Row> rows = new ArrayList<>();
   private final Row header;
+  private final int originalWidth;
   private final List<Integer> idColumns;
 
   /** A row of cells. Two rows with the same cells are not equal. */
@@ -107,6 +108,7 @@ final class Sheet {
     delimiter = found.delimiter;
     readRows(text);
     header = rows.get(found.row.number - 1);
+    originalWidth = width();
     idColumns = columns(isIdHeading);
     for (Row row : body()) {
       if (row.width() > header.cells.size()) {
@@ -220,6 +222,11 @@ final class Sheet {
     header.set(column, heading);
 
     return column;
+  }
+
+  /** Whether the file itself lacks this column. */
+  boolean isAdded(int column) {
+    return column >= originalWidth;
   }
 
   // ---- Writing

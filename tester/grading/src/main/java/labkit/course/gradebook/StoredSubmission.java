@@ -14,6 +14,7 @@ import labkit.course.results.ClassResults;
 import labkit.course.uploads.LmsFileName;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.Plan;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.StudentsFile;
@@ -27,6 +28,7 @@ import org.apache.commons.lang3.StringUtils;
  *
  * @param result empty if it is missing or damaged, or if grading was interrupted before it could be
  *     replaced
+ * @param followsPlan whether the result was computed with the plan as it is now
  * @param upload empty unless an LMS identified the author by a number of its own, which means
  *     nothing in another system
  * @param authors what identifies the students if there is no such number
@@ -35,6 +37,7 @@ import org.apache.commons.lang3.StringUtils;
 record StoredSubmission(
     String id,
     Optional<SubmissionResult> result,
+    boolean followsPlan,
     Optional<LmsFileName> upload,
     List<Author> authors,
     Optional<String> earlierUploadNote) {
@@ -56,7 +59,7 @@ record StoredSubmission(
   private static final Pattern NUMBERED_ID = Pattern.compile(".*_(\\d+)");
 
   /** Sorted by ID. */
-  static List<StoredSubmission> readAll(ClassResults all) throws IOException {
+  static List<StoredSubmission> readAll(ClassResults all, Plan plan) throws IOException {
     Map<String, Optional<SubmissionResult>> results = new TreeMap<>();
     all.results().forEach(result -> results.put(result.id(), Optional.of(result)));
     all.missing().forEach(missing -> results.put(missing.id(), Optional.empty()));
@@ -73,6 +76,7 @@ record StoredSubmission(
           new StoredSubmission(
               id,
               current,
+              current.isPresent() && current.get().follows(plan, folder),
               numberedUpload(folder, owner),
               authors(folder, owner),
               AboutFile.read(folder).flatMap(AboutFile::earlierUploadNote)));

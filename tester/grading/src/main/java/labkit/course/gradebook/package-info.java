@@ -7,8 +7,10 @@
  * labkit.course.gradebook.StoredSubmission}, by ID in the {@link
  * labkit.course.gradebook.AuthorIndex} or by a number that the {@link
  * labkit.course.gradebook.StudentNames} confirm. It then fills in the {@link
- * labkit.course.gradebook.GradeColumn}, packs each {@link labkit.course.gradebook.FeedbackZip}, and
- * lists everything that is left for a person in {@link labkit.course.gradebook.GradebookFindings}.
+ * labkit.course.gradebook.GradeColumn} wherever the {@link labkit.course.gradebook.SentGrades} show
+ * that no grade from a person is in the way, packs each {@link
+ * labkit.course.gradebook.FeedbackZip}, and lists everything that is left for a person in {@link
+ * labkit.course.gradebook.GradebookFindings}.
  */
 @NullMarked
 package labkit.course.gradebook;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.stream.Stream;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.sandbox.Isolation;
@@ -215,6 +216,13 @@ public record SubmissionResult(
 
   public List<NotedRuns> allNotes() {
     return notes == null ? List.of() : notes;
+  }
+
+  /** Whether it was computed with this plan, including the plan's waivers for this student. */
+  public boolean follows(Plan gradingPlan, Path folder) throws IOException {
+    Set<String> allowed = Set.copyOf(gradingPlan.allowed().getOrDefault(id, List.of()));
+    return plan.hash().equals(gradingPlan.hash())
+        && AboutFile.read(folder).map(it -> allowed.equals(Set.copyOf(it.allowed()))).orElse(true);
   }
 
   public boolean isDecided() {

@@ -37,6 +37,10 @@ public final class Samples {
     return result(id, "5a5a", "k1", new PlanId("lab4", "p1"), 12.5, tests);
   }
 
+  public static SubmissionResult result(String id, Plan plan, TestResult... tests) {
+    return result(id, "5a5a", "k1", new PlanId(plan.name(), plan.hash()), 12.5, tests);
+  }
+
   /** A result with these points out of 100. */
   public static SubmissionResult graded(
       String id, String files, String kit, Plan plan, int points) {
