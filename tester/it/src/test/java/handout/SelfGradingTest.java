@@ -238,7 +238,7 @@ class SelfGradingTest {
         handout.folder().resolve("build/plan.json"),
         """
         {"name": "races", "rules": "%s", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
-          {"name": "4C", "tests": [{"name": "TestSnapshotRPC4C", "points": 3}]}]}
+          {"name": "4C", "tests": [{"name": "TestSnapshotRPC4C", "points": 3, "floor": 0}]}]}
         """
             .formatted(KitVersion.ofTests()));
     String put = "public PutReply put(PutArgs args) {";

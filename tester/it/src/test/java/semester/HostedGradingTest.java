@@ -73,7 +73,7 @@ class HostedGradingTest {
         """
         {"name": "loop", "rules": "%s", "seeds": 2, "isolation": "uid", "audit": "none",
          "limits": {"patienceSeconds": 900}, "stops": {"alike": 0, "firstFailed": 0}, "parts": [
-          {"name": "2B", "tests": [{"name": "TestOneClientReliable", "points": 6, "seeds": 500}]},
+          {"name": "2B", "tests": [{"name": "TestOneClientReliable", "points": 6, "seeds": 500, "floor": 0}]},
           {"name": "2A", "tests": [{"name": "TestReliablePut", "points": 4}]}]}
         """
             .formatted(KitVersion.ofTests());

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import labkit.AdaptableRequirement;
 import labkit.DuplicateKey;
@@ -71,7 +72,7 @@ public final class PlanFile {
 
   /** Reads a plan, or throws a {@link UsageException} with one line per error found. */
   public static Plan read(Path file, TestList testList) throws UnknownFormatException {
-    Plan plan = readUnchecked(file);
+    Plan plan = convert(file, parse(file), TestMetadata::floor);
     throwIfAny(file, new PlanFile(plan).check(testList));
     return plan;
   }
@@ -83,13 +84,22 @@ public final class PlanFile {
 
   /** The same for a plan that is part of this file, or an earlier version of it. */
   public static Plan fromJson(Path file, JsonElement plan) throws UnknownFormatException {
+    // This kit knows only its own tests' floors. Others would change what stored grades mean.
+    Plan asWritten = convert(file, plan.deepCopy(), _ -> 0);
+    return asWritten.writtenFor().isCurrent()
+        ? convert(file, plan, TestMetadata::floor)
+        : asWritten;
+  }
+
+  private static Plan convert(Path file, JsonElement plan, ToDoubleFunction<String> defaultFloor)
+      throws UnknownFormatException {
     if (!(FileFormat.removeFormatNumber(file.toString(), plan) instanceof JsonObject json)) {
       throw new UsageException(file + " is not a valid plan: it must contain a JSON object");
     }
     if (json.has("seeds")) { // reported once, not for each test that inherits it
       throwIfAny(file, JsonShape.problems(json.get("seeds"), int.class, "seeds"));
     }
-    addDefaults(json);
+    addDefaults(json, defaultFloor);
     quoteRequirements(json);
     throwIfAny(file, JsonShape.problems(json, Plan.class));
     return GSON.fromJson(json, Plan.class);
@@ -180,16 +190,18 @@ public final class PlanFile {
    * Fills in missing fields, at any depth. The top-level {@code seeds} is the default for every
    * test.
    */
-  private static void addDefaults(JsonObject plan) {
+  private static void addDefaults(JsonObject plan, ToDoubleFunction<String> defaultFloor) {
     JsonElement seeds = plan.remove("seeds");
-    Map<String, Object> testDefaults =
-        Map.of("seeds", seeds == null ? DefaultPlan.DEFAULT_SEEDS : seeds, "floor", 0);
+    Object defaultSeeds = seeds == null ? DefaultPlan.DEFAULT_SEEDS : seeds;
     // These defaults have an empty name and no parts, which validation rejects later.
     Plan defaults = DefaultPlan.withDefaults("", List.of());
     addMissing(plan, GSON.toJsonTree(defaults).getAsJsonObject().asMap());
     for (JsonObject part : objectsIn(plan, "parts")) {
       addMissing(part, Map.of("needs", List.of()));
-      objectsIn(part, "tests").forEach(test -> addMissing(test, testDefaults));
+      for (JsonObject test : objectsIn(part, "tests")) {
+        String name = test.get("name") instanceof JsonPrimitive it ? it.getAsString() : "";
+        addMissing(test, Map.of("seeds", defaultSeeds, "floor", defaultFloor.applyAsDouble(name)));
+      }
     }
   }
 

@@ -35,7 +35,7 @@ public final class PlanFormatter {
         tests.forEach(test -> removeIfEqual(test, "seeds", seeds));
       }
     }
-    tests.forEach(test -> removeIfEqual(test, "floor", new JsonPrimitive(0.0)));
+    tests.forEach(PlanFormatter::removeZeroFloor);
     parts.forEach(part -> removeIfEqual(part, "needs", new JsonArray()));
     return prettyPrint(compactPlan, "");
   }
@@ -47,6 +47,13 @@ public final class PlanFormatter {
             Comparator.<JsonElement>comparingInt(each -> Collections.frequency(numbers, each))
                 .thenComparingInt(JsonElement::getAsInt))
         .orElseThrow();
+  }
+
+  /** A zero that overrides the test's known floor has to stay. */
+  private static void removeZeroFloor(JsonObject test) {
+    if (TestMetadata.floor(test.get("name").getAsString()) == 0) {
+      removeIfEqual(test, "floor", new JsonPrimitive(0.0));
+    }
   }
 
   private static void removeIfEqual(JsonObject json, String name, JsonElement value) {
@@ -78,7 +85,7 @@ public final class PlanFormatter {
   /** A test's entry, to be pasted into any plan. It names its seeds, since plans' defaults vary. */
   public static String entryOf(Plan.PlannedTest test) {
     JsonObject entry = new Gson().toJsonTree(test).getAsJsonObject();
-    removeIfEqual(entry, "floor", new JsonPrimitive(0.0));
+    removeZeroFloor(entry);
     return oneLine(entry);
   }
 

@@ -67,6 +67,27 @@ class PlanFileTest {
   }
 
   @Test
+  void aTestGetsItsKnownFloorUnlessThePlanSetsOne() throws Exception {
+    String text = Samples.forTheseTests(PLAN).replace("TestBasic4A", "TestSpeed4C");
+    Path file = folder.resolve("floors.json");
+    for (var each : Map.of("", 1.0, ", \"floor\": 0", 0.0).entrySet()) {
+      Files.writeString(file, text.replace(", \"floor\": 0.5", each.getKey()));
+      Plan plan = PlanFile.read(file, testList);
+      assertThat(plan.test("TestSpeed4C").orElseThrow().floor()).isEqualTo(each.getValue());
+      assertThat(PlanFile.readUnchecked(file)).isEqualTo(plan);
+      assertThat(read(PlanFile.format(plan))).isEqualTo(plan);
+    }
+  }
+
+  @Test
+  void thePlanOfAnotherVersionsResultsGetsNoNewFloor() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("old.json"), PLAN.replace("TestReElection3A", "TestSpeed4C"));
+    assertThat(PlanFile.readUnchecked(file).test("TestSpeed4C").orElseThrow().floor()).isZero();
+  }
+
+  @Test
   void readsEveryField() throws Exception {
     Plan plan = read(PLAN);
 

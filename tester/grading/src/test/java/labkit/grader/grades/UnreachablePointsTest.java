@@ -47,7 +47,8 @@ class UnreachablePointsTest {
 
   @Test
   void namesAPartWhoseTestsMayAllBeSkipped() throws IOException {
-    assertThat(warnings("", part(FREE, "{'name': 'TestScriptLateVote3C', 'points': 1}")))
+    assertThat(
+            warnings("", part(FREE, "{'name': 'TestScriptLateVote3C', 'points': 1, 'floor': 0}")))
         .singleElement()
         .asString()
         .contains("may earn nothing in A");
