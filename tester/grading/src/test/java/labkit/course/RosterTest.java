@@ -61,6 +61,7 @@ class RosterTest {
   @CsvSource({
     "ada.zip, ada/Raft.java, ada",
     "doejane_10101_67890_lab3.zip, doejane_LATE_10101_70000_lab3-1.zip, doejane_10101",
+    "doejane_10101_67890_jane.zip, doejane_10101_70000_jane-1.zip, doejane_10101",
     "doejane_10101_67890_lab3.zip, doejane_10101.zip, doejane_10101",
     "Participant_7_assignsubmission_file_a.zip, Doe Jane_7_assignsubmission_file_a.zip, Participant_7",
     "Lab3_j_doe" + ATTEMPT + ", Lab3 extension_j_doe" + ATTEMPT + ", j_doe",
@@ -200,6 +201,23 @@ class RosterTest {
     gradebook.grade(
         export("class", Map.of("fall_2026_123456_ada.zip", 1, "fall_2026_123457_bob.zip", 9)));
 
+    assertThat(gradebook.points().values()).containsExactly(Gradebook.IN_REVIEW);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "team_101_4001_ada.zip, team_101_4002_bob.zip",
+    "team_101_4001_770123.zip, team_101_4002_770456.zip",
+    "team_101_4001_ada/raft/Raft.java, team_101_4002_bob/raft/Raft.java",
+  })
+  void twoPeopleUnderOneCanvasIdNeedReviewInOneBatchOrTwo(String one, String other)
+      throws IOException {
+    gradebook.grade(export("class", Map.of(one, 9, other, 1)));
+    assertThat(gradebook.points().values()).containsExactly(Gradebook.IN_REVIEW);
+
+    FileTree.delete(folder.resolve("out"));
+    gradebook.grade(export("first", Map.of(one, 9)));
+    gradebook.grade(export("second", Map.of(other, 1)));
     assertThat(gradebook.points().values()).containsExactly(Gradebook.IN_REVIEW);
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.FileNames;
@@ -21,6 +22,9 @@ import org.apache.commons.lang3.StringUtils;
 
 /** Notices when an upload that no LMS vouches for may not be one student's. */
 final class Authorship {
+
+  /** What Canvas adds to a name that the student has used before. */
+  private static final Pattern COPY_NUMBER = Pattern.compile("-\\d{1,2}$");
 
   private Authorship() {}
 
@@ -48,32 +52,28 @@ final class Authorship {
   }
 
   /**
-   * Names such as {@code fall_2026_123456_ada.zip} look like Canvas's, which would make a whole
-   * class one student. The sign is a batch with the same file in archives named for different
-   * people.
+   * Names such as {@code team_101_4001_ada.zip} look like Canvas's, which would make several people
+   * one student. The sign is the same file in uploads that are named for different people.
    */
   static Optional<String> doubtAboutCanvasNames(List<Arrival> uploads) {
-    Map<List<String>, Map<String, String>> holdersByFile = new LinkedHashMap<>();
+    Map<String, Map<String, String>> holdersByFile = new LinkedHashMap<>();
     for (Arrival upload : uploads) {
       String name = FileNames.lastPart(upload.contents().name());
       String person =
           CanvasFileName.parse(name)
               .filter(_ -> upload.contents().timing().lms() == Lms.CANVAS)
-              .filter(parsed -> ArchiveFormat.ofName(parsed.file()).isSupported())
-              .map(parsed -> NameHints.personalPart(parsed.file()).replaceAll("\\d", ""))
+              // Only Canvas itself adds LATE, or puts a prefix on the name of a Java file.
+              .filter(parsed -> !parsed.isLate() && !parsed.file().endsWith(".java"))
+              .map(parsed ->
+                  COPY_NUMBER.matcher(ArchiveFormat.withoutSuffix(parsed.file())).replaceFirst(""))
+              .map(NameHints::personalPart)
               .orElse("");
       for (Source source : person.isEmpty() ? List.<Source>of() : upload.contents().sources()) {
-        holdersByFile
-            .computeIfAbsent(List.of(upload.batch(), source.path()), _ -> new TreeMap<>())
-            .put(person, name);
+        holdersByFile.computeIfAbsent(source.path(), _ -> new TreeMap<>()).put(person, name);
       }
     }
     return holdersByFile.values().stream()
-        // One student may well attach two versions.
-        .filter(holders ->
-            holders.size() > 2
-                || (holders.size() > 1
-                    && holders.values().stream().allMatch(CanvasFileName::hasUnlikelyUser)))
+        .filter(holders -> holders.size() > 1)
         .findFirst()
         .map(holders ->
             "%s are named like one student's uploads to Canvas, but may be several students'; rename each after its author, or keep only the version that counts"

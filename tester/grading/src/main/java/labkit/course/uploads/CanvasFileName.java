@@ -65,11 +65,6 @@ final class CanvasFileName {
                 .filter(CanvasFileName::isPlausible));
   }
 
-  /** Whether the user's number could just as well be a year, a date or a course's number. */
-  static boolean hasUnlikelyUser(String entry) {
-    return parse(entry).filter(it -> COURSE_OR_DATE.matcher(it.number()).matches()).isPresent();
-  }
-
   private static boolean isNumberedGroup(LmsFileName first, LmsFileName second) {
     if (!second.name().equals(first.name() + "_" + first.number()) || first.isLate()) {
       return false;

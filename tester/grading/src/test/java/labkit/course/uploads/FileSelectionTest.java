@@ -112,9 +112,9 @@ class FileSelectionTest {
   })
   void keepsAnOlderHelperOnlyIfItIsStillUsed(String clerk, boolean isKept) throws IOException {
     put(
-        "ada_11_501_a.zip",
+        "ada_11_501_lab2.zip",
         TestArchives.zip(files(CLERK, "kvsrv/Entry.java = public record Entry() {}")));
-    put("ada_11_502_b.zip", TestArchives.zip(files(CLERK + " = " + clerk)));
+    put("ada_11_502_lab2-1.zip", TestArchives.zip(files(CLERK + " = " + clerk)));
 
     assertThat(read().files()).containsKey(CLERK).hasSize(isKept ? 2 : 1);
   }
