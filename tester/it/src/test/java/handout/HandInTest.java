@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import labkit.files.FileTree;
+import labkit.grader.submissions.LabLabel;
 import labkit.packaging.Archive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,14 @@ class HandInTest {
     assertThat(Archive.read(zip, _ -> true).keySet())
         .map(name -> name.replace("src/main/java/", ""))
         .containsExactly(
-            "kvraft/Clerk.java", "kvraft/KvServer.java", "rsm/Op.java", "rsm/Rsm.java");
+            "kvraft/Clerk.java",
+            "kvraft/KvServer.java",
+            "rsm/Op.java",
+            "rsm/Rsm.java",
+            LabLabel.FILE);
+    assertThat(Archive.read(zip, _ -> true).get(LabLabel.FILE))
+        .asString(UTF_8)
+        .isEqualTo("Lab 4A\n");
     assertThat(zip.resolveSibling("earlier/lab4a-1.zip")).hasContent("the student's own");
     assertThat(handout.run("./lab lab4b").status()).isEqualTo(1);
   }

@@ -6,7 +6,6 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import labkit.UsageException;
 import labkit.course.intake.Batch;
@@ -31,7 +30,6 @@ import picocli.CommandLine.Option;
  */
 final class ClassImport {
   private static final int MAX_LISTED_IDS = 10;
-  private static final int MIN_SUSPICIOUS_RESUBMISSIONS = 3;
 
   /** Importing this many takes long enough to be worth a line, even in a log. */
   private static final int LARGE_CLASS = 50;
@@ -57,13 +55,15 @@ final class ClassImport {
    * @param batchIds everyone in the batch, whether chosen or not
    * @param unfinished the chosen IDs that have work left
    * @param outdated the IDs outside the batch that have work left
+   * @param hasRejectedUploads whether a row ignored an upload that is not for this assignment
    */
   record Imported(
       GradingSettings settings,
       List<String> batchIds,
       List<Submission> submissions,
       List<String> unfinished,
-      List<String> outdated) {}
+      List<String> outdated,
+      boolean hasRejectedUploads) {}
 
   /** Throws if a path cannot work, without creating any file. */
   Assignment findAssignment() throws IOException {
@@ -123,9 +123,6 @@ final class ClassImport {
       new EditGuard(results).checkRows(ids);
     }
 
-    if (only.isEmpty()) {
-      requireMostUploadsKept(batch, requested);
-    }
     EarlierGrading earlier =
         only.isEmpty()
             ? EarlierGrading.forAll(results, batch.owners())
@@ -142,21 +139,8 @@ final class ClassImport {
           "%s has nothing from %s, whose earlier uploads still count; to drop a student, delete their folder in %s%n",
           source, abbreviate(earlier.otherIds()), results.path());
     }
-    return new Imported(settings, batch.rows(), chosen, unfinished, outdated);
-  }
-
-  /** The likeliest cause is the next assignment's export, with the last one's plan. */
-  private void requireMostUploadsKept(BatchReader batch, GradingSettings settings)
-      throws IOException {
-    ResultsFolder results = settings.resultsFolder();
-    List<String> rows = results.ids();
-    List<String> inBatch = rows.stream().filter(Set.copyOf(batch.rows())::contains).toList();
-    int tooMany = Math.max(MIN_SUSPICIOUS_RESUBMISSIONS, rows.size() / 2 + 1);
-    if (inBatch.size() >= tooMany && batch.hasNewUploads(inBatch, tooMany, settings.labs())) {
-      throw new UsageException(
-          "%s would replace most of the uploads in %s, so it looks like another assignment; create one with build/grade plan NAME, or list the students who have resubmitted with --only"
-              .formatted(source, results.path()));
-    }
+    return new Imported(
+        settings, batch.rows(), chosen, unfinished, outdated, batch.hasRejectedUploads());
   }
 
   static String abbreviate(List<String> ids) {
@@ -205,7 +189,7 @@ final class ClassImport {
     }
     List<Submission> all;
     try (GradingProgress progress = new GradingProgress("submissions read", ids.size(), 0)) {
-      all = reader.read(ids, settings.plan(), settings.labs(), progress::countFinished);
+      all = reader.read(ids, settings.plan(), settings.testList(), progress::countFinished);
     }
     for (String message : reader.messages()) {
       results.announce(message);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     name = "decide",
     description = {
       "Sets a submission's grade, for example after a review.",
-      "The decision survives regrading. If the student resubmits, the row needs review again."
+      "If the student resubmits or the tests give other points, the row needs review again."
     },
     footer = {
       "  build/grade decide grading/marks ada 40 \"The clerks share a static map.\"",
@@ -121,8 +121,6 @@ final class DecideCommand extends GraderCommand.Subcommand {
       throw new UsageException(
           "REASON must be at most %d characters long".formatted(DecisionFile.MAX_REASON_LENGTH));
     }
-    return Optional.of(
-        new DecisionFile(
-            Double.parseDouble(points), result.maxPoints(), reason, result.plan().name(), intake));
+    return Optional.of(DecisionFile.overriding(result, intake, Double.parseDouble(points), reason));
   }
 }

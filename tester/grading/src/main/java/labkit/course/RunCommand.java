@@ -44,7 +44,7 @@ final class RunCommand extends GraderCommand.Subcommand {
 
   static final String HELP_EXIT_OK = "0:all submissions were graded";
   static final String HELP_EXIT_PARTIAL =
-      "1:some submissions were refused, do not compile, or need review";
+      "1:some submissions were refused, do not compile, need review, or are for another lab";
   static final String HELP_EXIT_INCOMPLETE = "3:grading is incomplete; rerun the grader to resume";
 
   @Mixin private ClassImport batch = new ClassImport();
@@ -145,7 +145,9 @@ final class RunCommand extends GraderCommand.Subcommand {
     System.out.println(summary.get().totalsLine());
     System.out.println(
         "report: " + results.path().resolve(ClassReport.NAME).toAbsolutePath().normalize());
-    return status;
+    return imported.hasRejectedUploads()
+        ? Math.max(status, GraderCommand.EXIT_PARTIALLY_GRADED)
+        : status;
   }
 
   private void writeReports(GradingSettings settings) throws IOException {

@@ -51,6 +51,10 @@ final class Gradebook {
     plan = Samples.allowing(plan, waivers);
   }
 
+  void usePart(String part) {
+    plan = DefaultPlan.of(testList, List.of(part), 1);
+  }
+
   void useSeeds(int seeds) {
     plan = plan.withSeeds(seeds);
   }
@@ -71,7 +75,7 @@ final class Gradebook {
         .resume(plan, out.planFile(), new ResultsFolder.Metadata(KIT, "key"), testList);
     IdentityNotes notes = new IdentityNotes(out);
     List<String> printed = new ArrayList<>();
-    for (Submission submission : reader.read(reader.rows(), plan, plan.labs(testList), () -> {})) {
+    for (Submission submission : reader.read(reader.rows(), plan, testList, () -> {})) {
       notes.replacedGrade(submission, plan, KIT).ifPresent(printed::add);
       store(submission.id(), submission);
     }

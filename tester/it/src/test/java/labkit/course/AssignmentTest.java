@@ -18,7 +18,7 @@ import labkit.course.GradeCommand.Output;
 import labkit.files.FileTree;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.grades.SubmissionResult.Status;
+import labkit.grader.submissions.LabLabel;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -145,21 +145,28 @@ class AssignmentTest extends GradingTestBase {
   }
 
   @Test
-  void theNextAssignmentsExportIsRefusedUnlessItsStudentsAreNamed() throws Exception {
-    // Uploads count even if they have not been graded yet.
+  void theWholeClassMayResubmit() throws Exception {
     ScriptedUploads.write(submissions, "cy", CORRECT, 0);
-    grade("slurm", "--submissions=" + submissions, "--out=" + out);
-    assertThat(result("cy").status()).isEqualTo(Status.INCOMPLETE);
-    Map<Path, String> before = gradeFiles();
+    run();
     for (String id : List.of("ada", "bob", "cy")) {
-      ScriptedUploads.write(submissions, id, BUGGY, 14);
+      ScriptedUploads.write(submissions, id, CORRECT, 14);
+    }
+    assertThat(run().status()).isZero();
+    assertThat(result("bob").points()).hasValue(10);
+  }
+
+  @Test
+  void anUploadForAnotherLabKeepsTheGradeAndTheDecision() throws Exception {
+    grade("decide", out.toString(), "bob", "3", "For the write-up");
+    submissions = folder.resolve("lab5");
+    for (String id : List.of("ada", "bob")) {
+      Path upload = submissions.resolve(id);
+      ScriptedUploads.write(upload.resolve("src/main"), "java", BUGGY, 14);
+      Files.write(upload.resolve(LabLabel.FILE), LabLabel.of("5"));
     }
 
-    assertThat(run().combined()).contains("looks like another assignment").endsWith("status 2");
-    assertThat(gradeFiles()).isEqualTo(before);
-
-    assertThat(run("--only=ada,bob,cy").status()).isZero();
-    assertThat(result("cy").points()).hasValue(0);
+    assertThat(run().combined()).contains("ada: an earlier upload was graded").endsWith("status 1");
+    assertThat(out.resolve("grades.csv")).content().contains("ada,GRADED,10.0", "bob,GRADED,3.0");
   }
 
   @Test

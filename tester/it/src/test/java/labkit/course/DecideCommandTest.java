@@ -68,6 +68,23 @@ class DecideCommandTest extends StoredResultsTestBase {
   }
 
   @Test
+  void needsReviewIfTheTestsGiveOtherPoints() throws Exception {
+    storeIntake(Status.NOT_COMPILED, "files", "upload");
+    decide("1", "For the design");
+    storeIntake(Status.GRADED, "files", "upload");
+    assertNeedsReview();
+    assertThat(result("ada").why().getFirst())
+        .startsWith("the tests now give 4 points, but gave 0");
+  }
+
+  @Test
+  void waitsForRunsThatMayChangeThePoints() throws Exception {
+    decide("3", "Late");
+    edit(out.resolve("plan.json"), "\"seeds\": 1", "\"seeds\": 2");
+    assertThat(merge().status()).isEqualTo(3);
+  }
+
+  @Test
   void needsReviewIfItsFileIsDamaged() throws Exception {
     decide("0", "Copied");
     Files.writeString(out.resolve("ada/decision.json"), "{");

@@ -1,10 +1,11 @@
 package labkit.course.intake;
 
+import static java.util.function.Predicate.not;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,17 +14,20 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import labkit.Lab;
 import labkit.UsageException;
 import labkit.course.uploads.SubmissionReader;
 import labkit.course.uploads.Submitter;
 import labkit.grader.ResultsFolder;
+import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.RosterFile.Owner;
+import labkit.grader.grades.TestList;
 import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.LabLabel;
+import labkit.grader.submissions.Ledger;
 import labkit.grader.submissions.Spool;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.UploadContents;
@@ -40,6 +44,7 @@ public final class BatchReader {
   private final ResultsFolder results;
   private final SortedMap<String, Submitter> byRow;
   private final List<String> messages = new ArrayList<>();
+  private boolean hasRejectedUploads;
 
   /** Finds each student's row without changing any file, and throws if the batch is empty. */
   public BatchReader(Batch batch, ResultsFolder results) throws IOException {
@@ -62,15 +67,16 @@ public final class BatchReader {
   }
 
   /** Returns the submissions of these rows, and records their uploads in the results folder. */
-  public List<Submission> read(
-      List<String> rows, Plan plan, Collection<Lab> labs, Runnable onRowRead) throws IOException {
+  public List<Submission> read(List<String> rows, Plan plan, TestList testList, Runnable onRowRead)
+      throws IOException {
     Set<String> unmatchedWaivers = new TreeSet<>(plan.allowed().keySet());
     unmatchedWaivers.removeAll(results.rowFolders().keySet());
     unmatchedWaivers.removeAll(byRow.keySet());
+    LabFilter filter = new LabFilter(plan, testList);
     Spool spool = new Spool();
     List<Submission> all = new ArrayList<>();
     for (String row : rows) {
-      Submission submission = readRow(row, Lab.packagesOf(labs)).withId(row).spooledTo(spool);
+      Submission submission = readRow(row, filter).withId(row).spooledTo(spool);
       onRowRead.run();
       all.add(
           plan.allowed().containsKey(row)
@@ -82,23 +88,6 @@ public final class BatchReader {
     return all;
   }
 
-  /** Whether at least this many of these rows have an upload that is new. Changes no file. */
-  public boolean hasNewUploads(List<String> rows, int count, Collection<Lab> labs)
-      throws IOException {
-    int needed = count;
-    for (int i = 0; needed > 0 && rows.size() - i >= needed; i++) {
-      List<Arrival> earlier =
-          JsonFile.tryRead(historyFile(results.path(), rows.get(i)), UploadHistory.class)
-              .map(UploadHistory::uploads)
-              .orElse(List.of());
-      boolean isNew =
-          submitterOf(rows.get(i)).readUploads(Lab.packagesOf(labs)).stream()
-              .anyMatch(it -> earlier.stream().noneMatch(old -> old.contents().isSameAs(it)));
-      needed -= isNew && !earlier.isEmpty() ? 1 : 0;
-    }
-    return needed == 0;
-  }
-
   private Submitter submitterOf(String row) {
     return Objects.requireNonNull(byRow.get(row));
   }
@@ -108,44 +97,102 @@ public final class BatchReader {
     return List.copyOf(messages);
   }
 
+  /** Whether any of those rows had an upload that is not for this assignment. */
+  public boolean hasRejectedUploads() {
+    return hasRejectedUploads;
+  }
+
   public static Path historyFile(Path resultsFolder, String row) {
     return resultsFolder.resolve(HISTORY_FOLDER).resolve(row + ".json");
   }
 
-  private Submission readRow(String row, Set<String> packages) throws IOException {
+  private Submission readRow(String row, LabFilter filter) throws IOException {
     Submitter submitter = submitterOf(row);
     Path file = historyFile(results.path(), row);
-
     List<Arrival> earlier;
     try {
       earlier = Files.exists(file) ? JsonFile.read(file, UploadHistory.class).uploads() : List.of();
     } catch (BrokenFileException e) {
       messages.add("%s: %s; delete it, and grade each batch again".formatted(row, e.getMessage()));
-      return SubmissionReader.read(submitter, packages)
+      return SubmissionReader.read(submitter, filter.neededPackages())
           .forReview("the record of this student's earlier uploads cannot be read");
     }
+    List<UploadContents> all = submitter.readUploads(filter.neededPackages());
+    // A hosted autograder sees one upload, and has no grade to protect.
+    List<UploadContents> rejected =
+        submitter.isHosted() ? List.of() : filter.rejected(all, earlier);
+    List<UploadContents> current = all.stream().filter(not(rejected::contains)).toList();
     String batch = FileNames.displayPath(source.toRealPath());
-    List<UploadContents> current = submitter.readUploads(packages);
     List<Arrival> uploads = UploadHistory.add(earlier, batch, current);
-    SubmissionReader reader = new SubmissionReader(submitter, uploads, packages);
-    // The instructor settles a review by removing or correcting the uploads that it names.
-    if (reader.needsReview() && new SubmissionReader(submitter, earlier, packages).needsReview()) {
-      uploads = UploadHistory.replace(earlier, batch, current);
-      reader = new SubmissionReader(submitter, uploads, packages);
+    if (!rejected.isEmpty() && uploads.stream().allMatch(it -> it.contents().sources().isEmpty())) {
+      return SubmissionReader.read(submitter, filter.neededPackages())
+          .forReview(
+              "%s was packed for Lab %s; to grade it anyway, remove its %s"
+                  .formatted(
+                      rejected.getFirst().name(),
+                      String.join(" and ", rejected.getFirst().labels()),
+                      LabLabel.FILE));
     }
-    JsonFile.writeCompact(file, new UploadHistory(reader.fates(), uploads));
-    Submission submission = reader.submission();
-    reader
-        .earlierUploadNote()
-        .ifPresent(
-            note -> messages.add(row + ": " + PlainText.sanitizeLine(note, MAX_NOTE_LENGTH)));
+    Reading reading = Reading.of(submitter, uploads, filter);
+    // The instructor settles a review by removing or correcting the uploads that it names.
+    if (reading.needsReview() && Reading.of(submitter, earlier, filter).needsReview()) {
+      uploads = UploadHistory.replace(earlier, batch, current);
+      reading = Reading.of(submitter, uploads, filter);
+    }
+    JsonFile.writeCompact(file, new UploadHistory(reading.reader.fates(), uploads));
+    if (!rejected.isEmpty()) {
+      hasRejectedUploads = true;
+      String note =
+          AboutFile.EARLIER_UPLOAD_PREFIX
+              + Ledger.list(rejected.stream().map(UploadContents::name).toList());
+      addMessage(row, note);
+      return reading.submission.withNote(note);
+    }
+    reading.reader.earlierUploadNote().ifPresent(note -> addMessage(row, note));
+    explainOtherBatches(row, batch, uploads, reading);
+    return reading.submission;
+  }
+
+  /** What a student's uploads amount to. */
+  private record Reading(SubmissionReader reader, Submission submission) {
+    static Reading of(Submitter submitter, List<Arrival> uploads, LabFilter filter) {
+      SubmissionReader reader = new SubmissionReader(submitter, uploads, filter.neededPackages());
+      Submission submission = reader.submission();
+      List<Arrival> doubtful = filter.doubtful(uploads);
+      if (doubtful.isEmpty() || submission.needsReview()) {
+        return new Reading(reader, submission);
+      }
+      List<Arrival> others = uploads.stream().filter(not(doubtful::contains)).toList();
+      Submission without =
+          new SubmissionReader(submitter, others, filter.neededPackages()).submission();
+      return new Reading(
+          reader,
+          without.hash().equals(submission.hash())
+              ? submission
+              : submission.forReview(
+                  "%s has work for another lab or part, so it may not be a resubmission for this one"
+                      .formatted(new Ledger(uploads).label(doubtful.getLast()))));
+    }
+
+    boolean needsReview() {
+      return submission.needsReview();
+    }
+  }
+
+  private void addMessage(String row, String note) {
+    messages.add(row + ": " + PlainText.sanitizeLine(note, MAX_NOTE_LENGTH));
+  }
+
+  private void explainOtherBatches(
+      String row, String batch, List<Arrival> uploads, Reading reading) {
+    Path file = historyFile(results.path(), row);
     Set<String> otherBatches =
         new TreeSet<>(
-            submission.needsReview()
+            reading.needsReview()
                 ? uploads.stream().map(Arrival::batch).toList()
-                : reader.batchesUsed());
+                : reading.reader.batchesUsed());
     otherBatches.remove(batch);
-    if (!otherBatches.isEmpty() && submission.needsReview()) {
+    if (!otherBatches.isEmpty() && reading.needsReview()) {
       messages.add(
           "%s: the uploads from %s still count; to choose, delete %s and grade only the batch that should count"
               .formatted(row, String.join(" and ", otherBatches), file));
@@ -154,7 +201,6 @@ public final class BatchReader {
           "%s: the uploads from %s still count; to grade only those in %s, delete %s and rerun"
               .formatted(row, String.join(" and ", otherBatches), source, file));
     }
-    return submission;
   }
 
   /**

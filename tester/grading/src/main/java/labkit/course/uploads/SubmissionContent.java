@@ -24,10 +24,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.grader.submissions.ArchiveFormat;
 import labkit.grader.submissions.ChosenFiles;
 import labkit.grader.submissions.Fate;
 import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.LabLabel;
 import labkit.grader.submissions.Ledger;
 import labkit.grader.submissions.SourceFile;
 import labkit.grader.submissions.SourceRoots;
@@ -60,6 +62,7 @@ public final class SubmissionContent implements Closeable {
   private final Map<String, String> archiveProblems = new TreeMap<>();
   private final SortedSet<String> misnamedSources = new TreeSet<>();
   private final SortedSet<String> droppedSources = new TreeSet<>();
+  private final Map<String, String> labelsBySourceRoot = new TreeMap<>();
   private final UnpackingBudget budget = new UnpackingBudget();
 
   /** Why each of these sources cannot be used, until {@link #dropUnusableSources} is called. */
@@ -114,6 +117,10 @@ public final class SubmissionContent implements Closeable {
   void add(String path, Kind kind, long modifiedMillis, IOSupplier<InputStream> opener)
       throws IOException {
     budget.countEntry(path);
+    if (kind == Kind.FILE && FileNames.lastPart(path).equals(LabLabel.FILE)) {
+      addLabel(path, opener);
+      return;
+    }
     boolean isSource = path.endsWith(".java");
     boolean isOwnJar = path.endsWith(".jar") && !path.contains("/"); // others are libraries
     ArchiveFormat format =
@@ -208,6 +215,16 @@ public final class SubmissionContent implements Closeable {
     }
   }
 
+  private void addLabel(String path, IOSupplier<InputStream> opener) throws IOException {
+    if (SubmissionNames.whyInvalid(path).isEmpty()) {
+      String folder = Strings.CS.removeEnd(SubmissionNames.normalizePath(path), LabLabel.FILE);
+      try (InputStream in = opener.get()) {
+        LabLabel.read(in)
+            .ifPresent(lab -> labelsBySourceRoot.put(folder + ProjectLayout.DEFAULT_SOLUTION, lab));
+      }
+    }
+  }
+
   private void addArchive(String path, IOSupplier<InputStream> opener) throws IOException {
     try (InputStream in = opener.get()) {
       unopenedArchives.put(path, budget.copy(in));
@@ -296,6 +313,14 @@ public final class SubmissionContent implements Closeable {
 
   public SortedMap<String, SourceFile> sources() {
     return sources;
+  }
+
+  /** The labs or parts that these files were packed for. */
+  List<String> labelsOf(List<Source> files) {
+    return labelsBySourceRoot.entrySet().stream()
+        .filter(label -> files.stream().anyMatch(it -> it.location().startsWith(label.getKey())))
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
   /** The innermost archive that contains a path, with a trailing slash; empty if none does. */

@@ -76,7 +76,7 @@ public record Submitter(LmsFileName name, List<Upload> uploads) {
         .map(upload -> upload.entry().name());
   }
 
-  boolean isHosted() {
+  public boolean isHosted() {
     return uploads.getFirst().entry().isHosted();
   }
 

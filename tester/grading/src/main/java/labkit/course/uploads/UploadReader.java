@@ -101,6 +101,7 @@ final class UploadReader {
   private UploadContents result(String refusal) {
     SubmissionEntry entry = upload.entry();
     LmsFileName name = upload.rawName();
+    List<String> labels = content.labelsOf(sources);
     return new UploadContents(
         entry.path(),
         FileNames.displayPath(entry.origin()),
@@ -114,7 +115,8 @@ final class UploadReader {
         refusal.isEmpty() ? sources : List.of(),
         skipped,
         refusal,
-        content.problems());
+        content.problems(),
+        labels.isEmpty() ? null : labels);
   }
 
   private String hash() {

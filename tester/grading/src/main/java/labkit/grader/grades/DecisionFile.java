@@ -6,20 +6,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import labkit.grader.grades.SubmissionResult.Status;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code decision.json} in a submission's result folder: a grade that the instructor has set. It
- * holds only for the submission and the assignment that the instructor looked at.
+ * holds only for the submission, the assignment and the points that the instructor looked at.
  *
  * @param intake the submission as it was then
  * @param plan the plan's name
+ * @param earned the points that the tests gave then; null if they had not finished, or if that kit
+ *     did not record them
  */
 public record DecisionFile(
     double points,
     @SerializedName("of") double maxPoints,
     String reason,
     String plan,
-    IntakeFile intake) {
+    IntakeFile intake,
+    @Nullable Double earned) {
 
   public static final String NAME = "decision.json";
   public static final int MAX_REASON_LENGTH = 1_000;
@@ -27,6 +31,14 @@ public record DecisionFile(
   public DecisionFile {
     TestResult.requireValidPoints(points, maxPoints);
     reason = PlainText.sanitizeLine(reason, MAX_REASON_LENGTH);
+  }
+
+  /** A decision that overrides this result. */
+  public static DecisionFile overriding(
+      SubmissionResult result, IntakeFile intake, double points, String reason) {
+    Double earned = result.status() == Status.INCOMPLETE ? null : result.pointsOfParts();
+    return new DecisionFile(
+        points, result.maxPoints(), reason, result.plan().name(), intake, earned);
   }
 
   /** Empty if the file is missing or corrupt. */
@@ -55,6 +67,17 @@ public record DecisionFile(
     }
     if (!decision.plan.equals(result.plan().name()) || decision.maxPoints != result.maxPoints()) {
       return forReview(result, "the plan's name or total has changed since " + decision.describe());
+    }
+    Double earned = decision.earned;
+    if (earned != null
+        && (result.status() == Status.INCOMPLETE || earned != result.pointsOfParts())) {
+      return forReview(
+          result,
+          "the tests now give %s points, but gave %s when %s"
+              .formatted(
+                  PlainText.formatNumber(result.pointsOfParts(), 2),
+                  PlainText.formatNumber(earned, 2),
+                  decision.describe()));
     }
     return result.withDecision(decision);
   }

@@ -164,7 +164,7 @@ public record SubmissionResult(
     return allNotes().stream().filter(runs -> runs.note().isUndecided()).toList();
   }
 
-  private double pointsOfParts() {
+  double pointsOfParts() {
     return Math.min(
         Scorer.rounded(parts.stream().mapToDouble(PartResult::points).sum()), maxPoints);
   }

@@ -30,6 +30,7 @@ import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.TestList.Part;
+import labkit.grader.submissions.LabLabel;
 import labkit.grader.submissions.Submission;
 import labkit.packaging.Archive;
 import labkit.report.Screen;
@@ -108,7 +109,7 @@ final class HandIn {
       return refuse();
     }
     SortedMap<String, byte[]> files = packed.files();
-    write(files);
+    write(files, labOrPart);
     describe(files.keySet());
     conclude(
         needed.stream()
@@ -168,9 +169,10 @@ final class HandIn {
     }
   }
 
-  private void write(SortedMap<String, byte[]> files) throws IOException {
+  private void write(SortedMap<String, byte[]> files, String labOrPart) throws IOException {
     SortedMap<String, byte[]> entries = new TreeMap<>();
     files.forEach((name, bytes) -> entries.put(ProjectLayout.DEFAULT_SOLUTION + "/" + name, bytes));
+    entries.put(LabLabel.FILE, LabLabel.of(labOrPart));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     // The entries get the current time, by which the grader can tell which upload is the newest.
     try (ZipOutputStream out = new ZipOutputStream(bytes)) {

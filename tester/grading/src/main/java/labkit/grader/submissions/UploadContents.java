@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import labkit.files.SourceText;
 import org.apache.commons.lang3.StringUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One upload after it has been read. Each of its Java files is either in {@code sources} or in
@@ -16,6 +17,7 @@ import org.apache.commons.lang3.StringUtils;
  * @param skipped the files that cannot count, whatever else the student uploads
  * @param refusal why it cannot be used at all, as a predicate ("is empty"); otherwise empty
  * @param problems sentences about the files in it that were not read
+ * @param packedFor what its {@link LabLabel}s say; null if it has none
  */
 public record UploadContents(
     String name,
@@ -25,7 +27,8 @@ public record UploadContents(
     List<Source> sources,
     Map<String, Fate> skipped,
     String refusal,
-    List<String> problems) {
+    List<String> problems,
+    @Nullable List<String> packedFor) {
 
   /** The refusal of an attempt in which the student uploaded no file. */
   public static final String TEXT_ENTRY = "is only a text entry";
@@ -95,6 +98,11 @@ public record UploadContents(
     }
   }
 
+  /** The labs or parts that it was packed for. A folder may hold several zips. */
+  public List<String> labels() {
+    return packedFor == null ? List.of() : packedFor;
+  }
+
   public boolean isTextEntry() {
     return refusal.equals(TEXT_ENTRY);
   }
@@ -115,7 +123,8 @@ public record UploadContents(
 
   UploadContents receivedAt(long micros) {
     Timing changed = new Timing(timing.lms, timing.attempt, timing.attachment, timing.late, micros);
-    return new UploadContents(name, origin, changed, hash, sources, skipped, refusal, problems);
+    return new UploadContents(
+        name, origin, changed, hash, sources, skipped, refusal, problems, packedFor);
   }
 
   /** Whether no source is lost if the other upload takes this one's place. */

@@ -34,7 +34,15 @@ public final class WorkingCopy {
     SourceRoots placed = new SourceRoots("", readFiles(root, folder.files()), packages);
     UploadContents contents =
         new UploadContents(
-            NAME, NAME, NOT_UPLOADED, "", placed.sources(), placed.skipped(), "", List.of());
+            NAME,
+            NAME,
+            NOT_UPLOADED,
+            "",
+            placed.sources(),
+            placed.skipped(),
+            "",
+            List.of(),
+            /* packedFor= */ null);
     ChosenFiles chosen = new ChosenFiles(List.of(new Arrival("", 1, contents)), packages);
     List<String> refusals = chosen.conflict().map(List::of).orElseGet(chosen::refusals);
     List<String> notes = new ArrayList<>();

@@ -16,7 +16,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import labkit.Lab;
 import labkit.Sampled;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.DefaultPlan;
@@ -68,7 +67,6 @@ class UploadAccountingTest {
   private record Sent(int day, String path, byte[] bytes) {}
 
   private static Plan plan;
-  private static List<Lab> labs;
 
   @TempDir private Path folder;
 
@@ -83,7 +81,6 @@ class UploadAccountingTest {
   static void createPlan() throws IOException {
     TestList testList = TestList.read(CURRENT);
     plan = DefaultPlan.of(testList, List.of("2"), 1);
-    labs = plan.labs(testList);
   }
 
   static IntStream seeds() {
@@ -175,7 +172,8 @@ class UploadAccountingTest {
       try (Batch batch = new Batch(CURRENT, source)) {
         BatchReader reader = new BatchReader(batch, new ResultsFolder(out));
         assertThat(reader.rows()).hasSize(2);
-        read.addAll(reader.read(reader.rows().subList(0, 1), plan, labs, () -> {}));
+        read.addAll(
+            reader.read(reader.rows().subList(0, 1), plan, TestList.read(CURRENT), () -> {}));
       }
       Files.createDirectories(out.resolve(read.getLast().id()));
     }
