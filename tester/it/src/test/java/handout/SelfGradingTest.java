@@ -346,7 +346,7 @@ class SelfGradingTest {
     HandoutCopy handout = original.copy("self-grading-audit").withJvmCaches().withReference();
     edit(handout, "build/plan.json", "\"audit\": \"none\"", "\"audit\": \"processes\"");
     // The probes of part 4C start three servers, and those of 4B five.
-    edit(handout, "build/plan.json", "TestSnapshot4C", "TestContractVersions4C");
+    edit(handout, "build/plan.json", "TestSnapshot4C\"", "TestContractVersions4C\", \"floor\": 0");
     edit(
         handout,
         CLERK,
