@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import labkit.course.intake.BatchReader;
+import labkit.course.intake.HistoryFiles;
 import labkit.files.FileTree;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultCalculator;
@@ -60,7 +60,7 @@ record PendingGrades(GradingSettings settings) {
     if (hasReplacedGrades) {
       System.err.printf(
           "to undo a replacement, delete %s and grade the earlier batch again%n",
-          BatchReader.historyFile(results.path(), "ID"));
+          new HistoryFiles(results, "ID").original());
     }
     return unfinished;
   }

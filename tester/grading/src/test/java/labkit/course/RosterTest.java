@@ -243,6 +243,30 @@ class RosterTest {
     assertThat(gradebook.points()).containsOnly(entry("ada", 9));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ada.zip, ada.zip, ada, true, 9",
+    "ada.zip, ada.zip, ada, false, " + Gradebook.IN_REVIEW,
+    "ada_101_9001_lab3.zip, ada_101_9002_lab3.zip, ada_101, false, 9",
+  })
+  void theFirstExportDoesNotUndoAResubmissionThatWasGradedElsewhere(
+      String first, String second, String row, boolean wasGradedHere, int points)
+      throws IOException {
+    Path original = export("class", Map.of(first, 1));
+    if (wasGradedHere) {
+      gradebook.grade(original);
+    }
+    Path elsewhere = folder.resolve("elsewhere");
+    new Gradebook(elsewhere, GradedCourse.TESTS).grade(export("late", Map.of(second, 9)));
+    FileTree.delete(folder.resolve("out").resolve(row));
+    FileTree.copy(elsewhere.resolve(row), FileTree.withParents(folder.resolve("out").resolve(row)));
+
+    for (int repeat = 0; repeat < 2; repeat++) {
+      gradebook.grade(original);
+      assertThat(gradebook.points()).containsOnly(entry(row, points));
+    }
+  }
+
   @Test
   void removingAnUploadSettlesAReview() throws IOException {
     Path export = export("class", Map.of("ada.zip", 1, "ada/Raft.java", 9));

@@ -3,7 +3,6 @@ package labkit.course.intake;
 import static java.util.function.Predicate.not;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,6 @@ import labkit.course.uploads.SubmissionReader;
 import labkit.course.uploads.Submitter;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.AboutFile;
-import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
@@ -37,12 +35,12 @@ import labkit.grader.submissions.UploadHistory.Arrival;
 /** Reads a batch for grading, together with the uploads that its students made in earlier ones. */
 public final class BatchReader {
 
-  private static final String HISTORY_FOLDER = ".uploads";
   private static final int MAX_NOTE_LENGTH = 400;
 
   private final Path source;
   private final ResultsFolder results;
   private final SortedMap<String, Submitter> byRow;
+  private final Set<String> knownRows;
   private final List<String> messages = new ArrayList<>();
   private boolean hasRejectedUploads;
 
@@ -50,7 +48,9 @@ public final class BatchReader {
   public BatchReader(Batch batch, ResultsFolder results) throws IOException {
     this.results = results;
     source = batch.source;
-    byRow = Roster.of(results).assign(batch);
+    Roster roster = Roster.of(results);
+    knownRows = roster.owners().keySet();
+    byRow = roster.assign(batch);
     if (byRow.isEmpty()) {
       throw new UsageException("no submissions found in " + source);
     }
@@ -102,16 +102,15 @@ public final class BatchReader {
     return hasRejectedUploads;
   }
 
-  public static Path historyFile(Path resultsFolder, String row) {
-    return resultsFolder.resolve(HISTORY_FOLDER).resolve(row + ".json");
-  }
-
   private Submission readRow(String row, LabFilter filter) throws IOException {
     Submitter submitter = submitterOf(row);
-    Path file = historyFile(results.path(), row);
+    HistoryFiles history = new HistoryFiles(results, row);
+    if (!knownRows.contains(row)) {
+      history.adoptCopy();
+    }
     List<Arrival> earlier;
     try {
-      earlier = Files.exists(file) ? JsonFile.read(file, UploadHistory.class).uploads() : List.of();
+      earlier = history.read();
     } catch (BrokenFileException e) {
       messages.add("%s: %s; delete it, and grade each batch again".formatted(row, e.getMessage()));
       return SubmissionReader.read(submitter, filter.neededPackages())
@@ -139,7 +138,7 @@ public final class BatchReader {
       uploads = UploadHistory.replace(earlier, batch, current);
       reading = Reading.of(submitter, uploads, filter);
     }
-    JsonFile.writeCompact(file, new UploadHistory(reading.reader.fates(), uploads));
+    history.write(new UploadHistory(reading.reader.fates(), uploads));
     if (!rejected.isEmpty()) {
       hasRejectedUploads = true;
       String note =
@@ -185,7 +184,7 @@ public final class BatchReader {
 
   private void explainOtherBatches(
       String row, String batch, List<Arrival> uploads, Reading reading) {
-    Path file = historyFile(results.path(), row);
+    Path file = new HistoryFiles(results, row).original();
     Set<String> otherBatches =
         new TreeSet<>(
             reading.needsReview()

@@ -1,6 +1,12 @@
 package labkit.grader.submissions;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import labkit.grader.submissions.UploadContents.Timing;
@@ -82,6 +88,24 @@ public record UploadHistory(
               .findFirst()
               .map(old -> seenAgain(old, new Arrival(batch, nextRound, upload)))
               .orElse(new Arrival(batch, nextRound, upload)));
+    }
+    return all;
+  }
+
+  /** Adds the batches of another history that have an upload which this one lacks. */
+  public static List<Arrival> merge(List<Arrival> own, List<Arrival> other) {
+    Map<String, List<UploadContents>> batches =
+        other.stream()
+            .sorted(Comparator.comparingInt(Arrival::round))
+            .collect(
+                groupingBy(
+                    Arrival::batch, LinkedHashMap::new, mapping(Arrival::contents, toList())));
+    List<Arrival> all = own;
+    for (var batch : batches.entrySet()) {
+      if (batch.getValue().stream()
+          .anyMatch(it -> own.stream().noneMatch(old -> old.contents.isSameAs(it)))) {
+        all = add(all, batch.getKey(), batch.getValue());
+      }
     }
     return all;
   }
