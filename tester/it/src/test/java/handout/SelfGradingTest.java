@@ -254,7 +254,7 @@ class SelfGradingTest {
         handout.folder().resolve("build/plan.json"),
         """
         {"name": "races", "rules": "%s", "seeds": 1, "isolation": "none", "audit": "none", "parts": [
-          {"name": "4C", "tests": [{"name": "TestSnapshotRPC4C", "points": 3}]}]}
+          {"name": "4C", "tests": [{"name": "TestSnapshotRPC4C", "points": 3, "floor": 0}]}]}
         """
             .formatted(KitVersion.ofTests()));
     String put = "public PutReply put(PutArgs args) {";
@@ -362,7 +362,7 @@ class SelfGradingTest {
     HandoutCopy handout = original.copy("self-grading-audit").withJvmCaches().withReference();
     edit(handout, "build/plan.json", "\"audit\": \"none\"", "\"audit\": \"processes\"");
     // The probes of part 4C start three servers, and those of 4B five.
-    edit(handout, "build/plan.json", "TestSnapshot4C", "TestContractVersions4C");
+    edit(handout, "build/plan.json", "TestSnapshot4C\"", "TestContractVersions4C\", \"floor\": 0");
     edit(
         handout,
         CLERK,

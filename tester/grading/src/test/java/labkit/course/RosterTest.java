@@ -61,6 +61,7 @@ class RosterTest {
   @CsvSource({
     "ada.zip, ada/Raft.java, ada",
     "doejane_10101_67890_lab3.zip, doejane_LATE_10101_70000_lab3-1.zip, doejane_10101",
+    "doejane_10101_67890_jane.zip, doejane_10101_70000_jane-1.zip, doejane_10101",
     "doejane_10101_67890_lab3.zip, doejane_10101.zip, doejane_10101",
     "Participant_7_assignsubmission_file_a.zip, Doe Jane_7_assignsubmission_file_a.zip, Participant_7",
     "Lab3_j_doe" + ATTEMPT + ", Lab3 extension_j_doe" + ATTEMPT + ", j_doe",
@@ -203,6 +204,23 @@ class RosterTest {
     assertThat(gradebook.points().values()).containsExactly(Gradebook.IN_REVIEW);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "team_101_4001_ada.zip, team_101_4002_bob.zip",
+    "team_101_4001_770123.zip, team_101_4002_770456.zip",
+    "team_101_4001_ada/raft/Raft.java, team_101_4002_bob/raft/Raft.java",
+  })
+  void twoPeopleUnderOneCanvasIdNeedReviewInOneBatchOrTwo(String one, String other)
+      throws IOException {
+    gradebook.grade(export("class", Map.of(one, 9, other, 1)));
+    assertThat(gradebook.points().values()).containsExactly(Gradebook.IN_REVIEW);
+
+    FileTree.delete(folder.resolve("out"));
+    gradebook.grade(export("first", Map.of(one, 9)));
+    gradebook.grade(export("second", Map.of(other, 1)));
+    assertThat(gradebook.points().values()).containsExactly(Gradebook.IN_REVIEW);
+  }
+
   @Test
   void aLinkToAStudentsFolderNeedsReview() throws IOException {
     Path export = export("class", Map.of("ada.zip", 1));
@@ -223,6 +241,30 @@ class RosterTest {
     gradebook.grade(original);
 
     assertThat(gradebook.points()).containsOnly(entry("ada", 9));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ada.zip, ada.zip, ada, true, 9",
+    "ada.zip, ada.zip, ada, false, " + Gradebook.IN_REVIEW,
+    "ada_101_9001_lab3.zip, ada_101_9002_lab3.zip, ada_101, false, 9",
+  })
+  void theFirstExportDoesNotUndoAResubmissionThatWasGradedElsewhere(
+      String first, String second, String row, boolean wasGradedHere, int points)
+      throws IOException {
+    Path original = export("class", Map.of(first, 1));
+    if (wasGradedHere) {
+      gradebook.grade(original);
+    }
+    Path elsewhere = folder.resolve("elsewhere");
+    new Gradebook(elsewhere, GradedCourse.TESTS).grade(export("late", Map.of(second, 9)));
+    FileTree.delete(folder.resolve("out").resolve(row));
+    FileTree.copy(elsewhere.resolve(row), FileTree.withParents(folder.resolve("out").resolve(row)));
+
+    for (int repeat = 0; repeat < 2; repeat++) {
+      gradebook.grade(original);
+      assertThat(gradebook.points()).containsOnly(entry(row, points));
+    }
   }
 
   @Test

@@ -18,7 +18,8 @@ import labkit.course.GradeCommand.Output;
 import labkit.files.FileTree;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.grades.SubmissionResult.Status;
+import labkit.grader.submissions.LabLabel;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -144,21 +145,28 @@ class AssignmentTest extends GradingTestBase {
   }
 
   @Test
-  void theNextAssignmentsExportIsRefusedUnlessItsStudentsAreNamed() throws Exception {
-    // Uploads count even if they have not been graded yet.
+  void theWholeClassMayResubmit() throws Exception {
     ScriptedUploads.write(submissions, "cy", CORRECT, 0);
-    grade("slurm", "--submissions=" + submissions, "--out=" + out);
-    assertThat(result("cy").status()).isEqualTo(Status.INCOMPLETE);
-    Map<Path, String> before = gradeFiles();
+    run();
     for (String id : List.of("ada", "bob", "cy")) {
-      ScriptedUploads.write(submissions, id, BUGGY, 14);
+      ScriptedUploads.write(submissions, id, CORRECT, 14);
+    }
+    assertThat(run().status()).isZero();
+    assertThat(result("bob").points()).hasValue(10);
+  }
+
+  @Test
+  void anUploadForAnotherLabKeepsTheGradeAndTheDecision() throws Exception {
+    grade("decide", out.toString(), "bob", "3", "For the write-up");
+    submissions = folder.resolve("lab5");
+    for (String id : List.of("ada", "bob")) {
+      Path upload = submissions.resolve(id);
+      ScriptedUploads.write(upload.resolve("src/main"), "java", BUGGY, 14);
+      Files.write(upload.resolve(LabLabel.FILE), LabLabel.of("5"));
     }
 
-    assertThat(run().combined()).contains("looks like another assignment").endsWith("status 2");
-    assertThat(gradeFiles()).isEqualTo(before);
-
-    assertThat(run("--only=ada,bob,cy").status()).isZero();
-    assertThat(result("cy").points()).hasValue(0);
+    assertThat(run().combined()).contains("ada: an earlier upload was graded").endsWith("status 1");
+    assertThat(out.resolve("grades.csv")).content().contains("ada,GRADED,10.0", "bob,GRADED,3.0");
   }
 
   @Test
@@ -224,10 +232,39 @@ class AssignmentTest extends GradingTestBase {
 
   @Test
   void saysThatAnEditedPlanHasNotBeenApplied() throws Exception {
-    assertThat(merge().err()).doesNotContain("has changed");
+    assertThat(merge().err()).doesNotContain("differs");
     writePlan(PLAN.replace("\"points\": 6", "\"points\": 16"));
 
-    assertThat(merge().err()).contains("plan.json has changed, but these grades still follow");
+    assertThat(merge().err()).contains("plan.json differs from the grader's copy");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plan.json", "out/plan.json", "plan.json out/plan.json"})
+  void theGradebookGetsNoGradeFromBeforeAWaiver(String editedCopies) throws Exception {
+    String waiver = "{\"allowed\": {\"bob\": [\"TestInitialElection3A\"]},";
+    for (String copy : StringUtils.split(editedCopies)) {
+      Path file = folder.resolve(copy);
+      Files.writeString(file, Files.readString(file).replaceFirst("\\{", waiver));
+    }
+    Path roster = Files.writeString(folder.resolve("roster.csv"), "ID\nada\nbob\n");
+    Path graded = folder.resolve("roster-graded.csv");
+    assertThat(grade("gradebook", out.toString(), roster.toString()).status()).isNotZero();
+    assertThat(Files.exists(graded) ? Files.readString(graded) : "").doesNotContain("bob");
+
+    writePlan(PLAN.replaceFirst("\\{", waiver));
+    assertThat(run().status()).isZero();
+    assertThat(grade("gradebook", out.toString(), roster.toString()).status()).isZero();
+    assertThat(graded).content().contains("bob,4");
+  }
+
+  @Test
+  void aWaiverForNobodyNeedsAttentionBeforeTheGradesAreImported() throws Exception {
+    writePlan(PLAN.replaceFirst("\\{", "{\"allowed\": {\"Bob\": [\"TestBasic4A\"]},"));
+    run();
+    Path roster = Files.writeString(folder.resolve("roster.csv"), "ID\nada\nbob\n");
+    assertThat(grade("gradebook", out.toString(), roster.toString()).combined())
+        .contains("did you mean bob?")
+        .endsWith("status 1");
   }
 
   @Test
