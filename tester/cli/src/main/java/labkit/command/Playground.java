@@ -79,7 +79,8 @@ final class Playground {
     Path inLab = project.scripts().resolve(labPackage).resolve(script.name());
     boolean isLookedUp = argument.getParent() == null && !Files.isRegularFile(argument);
     Path inScripts = project.scripts().resolve(script.name());
-    return Stream.of(isLookedUp ? inLab : beside, argument.resolve(script.name()), beside, inScripts)
+    return Stream.of(
+            isLookedUp ? inLab : beside, argument.resolve(script.name()), beside, inScripts)
         .filter(Files::isRegularFile)
         .findFirst();
   }
