@@ -125,6 +125,8 @@ public record Assignment(Path planFile, Path keyFile, ResultsFolder results) {
   }
 
   /**
+   * A difference between the plan and the grader's copy of it.
+   *
    * @param isResolvable false if the plan is for other tests, and so cannot apply to these results
    */
   public record PlanConflict(String message, boolean isResolvable) {}
