@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import labkit.ProjectLayout;
 import labkit.files.AtomicFile;
 import labkit.grader.Assignments;
+import labkit.grader.grades.ShortHash;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -23,18 +24,29 @@ record CourseMemory(Assignments assignments, ProjectLayout project) {
 
   private static final String LAB = "lab ";
 
-  Path file() {
+  private Path file() {
     return assignments.defaultPlan().resolveSibling(".course");
   }
 
-  void remember(Course course) throws IOException {
+  void remember(Course course, Path clone) throws IOException {
     Set<String> labs = new TreeSet<>(course.plannedLabs());
     labs.addAll(course.labNumbers());
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(List.of(originOf(clone)));
     labs.forEach(lab -> lines.add(LAB + lab));
     course.withheld().forEach(name -> lines.add(SecretNames.mask(name)));
     assignments.hideFromGit(file());
     AtomicFile.write(file(), String.join("\n", lines) + "\n");
+  }
+
+  private static String originOf(Path clone) throws IOException {
+    return "from " + ShortHash.of(clone.toRealPath().toString());
+  }
+
+  /** For an empty repository. If the memory came from it, that update has been discarded. */
+  Course recallFor(Path clone) throws IOException {
+    boolean wasDiscarded =
+        Files.exists(file()) && Files.readAllLines(file()).contains(originOf(clone));
+    return wasDiscarded ? Course.EMPTY : recall();
   }
 
   /** A course that has published nothing yet. */

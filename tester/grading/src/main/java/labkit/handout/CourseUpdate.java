@@ -60,7 +60,7 @@ final class CourseUpdate {
 
     boolean isFix =
         request.plan().isEmpty() && request.labs().isEmpty() && !published.assignments().isEmpty();
-    // Otherwise, publishing a fix could release the next lab.
+    // A fix keeps its labs, or an edit to its plan could release the next one.
     Optional<List<String>> fixed = isFix ? Optional.of(published.newest().labs()) : request.labs();
     List<String> planLabs = chosen.isPresent() ? plans.labsOf(chosen.get().plan()) : DEFAULT_LABS;
     List<String> wanted = fixed.orElse(planLabs);
@@ -83,7 +83,7 @@ final class CourseUpdate {
         new Course(
             assignments(),
             planned,
-            withheld(),
+            new WithheldNames(project, plans, request, published, chosen).decide(notes::add),
             supplied(decision.supplied(), assigned),
             request.intro().isPresent() ? request.intro().get().markdown() : intro);
     noteOtherPlansEdits();
@@ -238,52 +238,7 @@ final class CourseUpdate {
     }
   }
 
-  // ---- Secrets
-
-  private Set<String> withheld() throws IOException {
-    Optional<Path> chosenFile = chosen.flatMap(ChosenPlan::file);
-    Map<String, Path> sources = plans.withheld(chosenFile);
-    sources.forEach((test, file) -> {
-      boolean isKnown = !published.assignments().isEmpty() && published.withheld().contains(test);
-      if (!chosenFile.equals(Optional.of(file)) && !isKnown) {
-        notes.add("%s is left out, because %s withholds it".formatted(test, file));
-      }
-    });
-    for (Path file : new PrivateTests(project).files()) {
-      sources.put(file.toString(), project.buildFile("lab-tests"));
-    }
-    Set<String> withheld = new TreeSet<>(published.withheld());
-    for (String name : request.releasedSecrets()) {
-      if (sources.containsKey(name)) {
-        throw new UsageException(
-            "OVERRIDE: %s still withholds %s; change that first"
-                .formatted(sources.get(name), name));
-      }
-      if (!withheld.remove(name) && !withheld.remove(SecretNames.mask(name))) {
-        throw new UsageException(
-            "OVERRIDE: the course does not withhold %s; name a withheld test, or kit, plan, given or intro"
-                .formatted(name));
-      }
-    }
-    if (withheld.stream().anyMatch(SecretNames::isMask)) {
-      throw new UsageException(
-          "the course withholds a test that this kit lacks; get the kit that was last published. If you have renamed or deleted the test, withhold any new name, and add OVERRIDE=OLD_NAME");
-    }
-    if (chosenFile.isPresent()) {
-      chosen
-          .orElseThrow()
-          .plan()
-          .tests()
-          .map(test -> TestList.methodName(test.name()))
-          .filter(test -> withheld.contains(test) && !sources.containsKey(test))
-          .forEach(test ->
-              notes.add(
-                  "%s stays withheld, although no plan here says so; OVERRIDE=%1$s publishes it"
-                      .formatted(test)));
-    }
-    withheld.addAll(sources.keySet());
-    return withheld;
-  }
+  // ---- Supplied packages
 
   private Map<String, Supply> supplied(Set<String> names, Set<String> assigned) throws IOException {
     Map<String, Supply> supplied = new TreeMap<>(published.supplied());

@@ -84,12 +84,16 @@ record Publisher(
     Remotes remotes = Remotes.ask(repository.git(), note);
     remotes.requireNothingNewer();
     CourseRecord published = repository.readRecord(project, plans, request);
-    SeenRevisions seen = new SeenRevisions(plans.assignments());
-    CourseRecord.Kit kit = describeKit(published, seen, repository);
-    Course course = published.equals(CourseRecord.EMPTY) ? memory().recall() : published.course();
+    UndoCheck check =
+        new UndoCheck(repository, plans, request, new SeenRevisions(plans.assignments()));
+    CourseRecord.Kit kit = check.requireCurrentKit(published);
+    Course course =
+        published.equals(CourseRecord.EMPTY)
+            ? memory().recallFor(repository.folder())
+            : published.course();
     CourseUpdate update = new CourseUpdate(project, plans, request, course);
-    requireCurrentPlans(update, seen, repository);
-    requireCurrentIntro(course, repository);
+    check.requireCurrentPlan(update);
+    check.requireCurrentIntro(course);
 
     List<String> notes = new ArrayList<>(update.notes());
     try (Scratch scratch = new Scratch(project.target())) {
@@ -113,10 +117,10 @@ record Publisher(
                     .formatted(test, commit))
             .ifPresent(notes::add);
       }
-      seen.addAll(revisionsHere(update, kit));
+      check.allowLaterEdits(update, kit);
       repository.stage(handout, change);
       saveRaft(update, jars);
-      memory().remember(built.course);
+      memory().remember(built.course, repository.folder());
     }
     notes.forEach(note);
     return update;
@@ -205,86 +209,5 @@ record Publisher(
     throw new UsageException(
         "REPO: a push from %s could send students %s, which %s; drop the unpushed commit, branch or tag that has it, or use a new clone"
             .formatted(repository.folder(), leak.file(), leak.problem()));
-  }
-
-  // ---- Whether this checkout is up to date
-
-  /** Throws if this kit would undo a change that the last update has published. */
-  private CourseRecord.Kit describeKit(
-      CourseRecord published, SeenRevisions seen, StudentRepository repository) throws IOException {
-    KitCheckout checkout = SourceFiles.ofKit(plans.assignments().workingFolder());
-    KitCheckout.State state = checkout.state();
-    CourseRecord.Kit last = published.kit();
-    if (last == null) {
-      return new CourseRecord.Kit(KitVersion.number(), Revision.after(null, state.hash()), state);
-    }
-    Optional<String> missing =
-        Version.parse(last.version()).compareTo(Version.parse(KitVersion.number())) > 0
-            ? Optional.of("version %s of the kit".formatted(last.version()))
-            : checkout.findMissing(last.state(), seen.contains(last.revision()));
-    boolean hasGoneBack = // by git stash, say, whereas git revert makes a new commit
-        !state.hash().equals(last.state().hash())
-            && Objects.equals(state.commit(), last.state().commit())
-            && repository.hasEverHad(state.hash());
-    if (hasGoneBack) {
-      missing = missing.or(() -> Optional.of("the latest change to the kit"));
-    }
-    if (missing.isPresent() && !request.isOverriding(HandoutRequest.KIT)) {
-      throw new UsageException(
-          "REPO: this checkout lacks %s, which students already have; get it from %s, or add OVERRIDE=kit to replace it"
-              .formatted(missing.get(), repository.lastPublisher()));
-    }
-    // The same files need no new record, unless they have been committed since.
-    boolean isSame =
-        state.hash().equals(last.state().hash())
-            && state.edits().size() >= last.state().edits().size();
-    return isSame
-        ? last
-        : new CourseRecord.Kit(
-            KitVersion.number(), Revision.after(last.revision(), state.hash()), state);
-  }
-
-  private void requireCurrentPlans(
-      CourseUpdate update, SeenRevisions seen, StudentRepository repository) throws IOException {
-    PublishedPlan next = update.assignment().plan();
-    if (next == null || request.isOverriding(HandoutRequest.PLAN)) {
-      return;
-    }
-    for (PublishedPlan old : update.replacedPlans()) {
-      boolean hasHadIt = seen.contains(old.revision()) || plans.has(old.revision());
-      if (!hasHadIt || repository.hasEverHad(next.revision().hash())) {
-        throw new UsageException(
-            "REPO: %s may be older than the plan that students have; copy %s from %s, or add OVERRIDE=plan to replace it"
-                .formatted(next.file(), old.file(), repository.publisherOf(old.revision())));
-      }
-    }
-  }
-
-  private void requireCurrentIntro(Course published, StudentRepository repository)
-      throws IOException {
-    Optional<String> intro = request.intro().map(CourseIntro::markdown);
-    if (intro.isPresent()
-        && published.intro() != null
-        && !intro.get().equals(published.intro())
-        && !request.isOverriding(HandoutRequest.INTRO)
-        && repository.hasEverHad(CourseRecord.quote(intro.get()))) {
-      throw new UsageException(
-          "INTRO: students have had this introduction, and then got a newer one; leave out INTRO to keep that, or add OVERRIDE=intro to go back");
-    }
-  }
-
-  /** A plan that came from the repository does not count, because no file here descends from it. */
-  private List<Revision> revisionsHere(CourseUpdate update, CourseRecord.Kit kit) {
-    List<Revision> revisions = new ArrayList<>(List.of(kit.revision()));
-    boolean isPlanHere = update.chosenPlan().flatMap(ChosenPlan::file).isPresent();
-    for (Assignment assignment : update.course().assignments()) {
-      PublishedPlan plan = assignment.plan();
-      if (plan != null
-          && (plans.has(plan.revision())
-              || (isPlanHere && assignment.equals(update.assignment())))) {
-        revisions.add(plan.revision());
-      }
-    }
-    return revisions;
   }
 }

@@ -164,6 +164,17 @@ class PublisherTest {
   }
 
   @Test
+  void aFirstHandoutThatWasDiscardedAssignsNothing() throws IOException {
+    git(root, "init", "other-course");
+    StaffMember other = new StaffMember(assistant.kit(), root.resolve("other-course"));
+    other.stage("PARTS=3");
+    git(other.labs(), "reset", "--hard");
+
+    other.stage("PARTS=4");
+    assertThat(staged(other)).contains("lib/raft.jar");
+  }
+
+  @Test
   void anOlderKitIsRefused() throws IOException {
     String record = Files.readString(assistant.labs().resolve(CourseRecord.PATH));
     assistant.commit(
