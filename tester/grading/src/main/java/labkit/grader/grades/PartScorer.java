@@ -233,14 +233,15 @@ final class PartScorer {
   }
 
   /**
-   * The points that these tests earn even if the part is unimplemented. Returns 0 for a part
-   * without a failure multiplier ({@link LabPart#withFailures}), where each test's own floor has
-   * already been deducted.
+   * The points that these tests earn even if the part is unimplemented. In a part without a failure
+   * multiplier ({@link LabPart#withFailures}), each test deducts its own floor, which is possible
+   * only for a floor below 1.
    */
   private double floor(LabPart part, List<PlannedTest> counted) {
-    return part.withFailures() == null
-        ? 0
-        : counted.stream().mapToDouble(test -> test.points() * test.floor() * shareRun(test)).sum();
+    return counted.stream()
+        .filter(test -> part.withFailures() != null || test.floor() == 1)
+        .mapToDouble(test -> test.points() * test.floor() * shareRun(test))
+        .sum();
   }
 
   /** Seeds for which there was no time have earned no free points, so none are deducted. */

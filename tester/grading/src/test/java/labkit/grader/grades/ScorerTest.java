@@ -137,6 +137,14 @@ class ScorerTest {
         "a floor; tests pass " + first + " and " + second, result(plan, first, second), points, 8);
   }
 
+  @ParameterizedTest
+  @CsvSource({"100, 8", "0, 0"})
+  void aTestThatAlwaysPassesIsFreeEvenWithoutAFailureMultiplier(int passed, double points) {
+    Plan plan = plan(part("3A", test(RAFT_TEST, 4), new PlannedTest(RSM_TEST, 4, SEEDS, 1)));
+
+    assertThat(result(plan, passed, SEEDS).points()).hasValue(points);
+  }
+
   @Test
   void aBugInAnEarlierPartCostsNothingInALaterOne() {
     Plan plan = plan(PART_3A, strictPart("4A", test(RSM_TEST, 3), after("3A", "TestSpeed4B", 1)));
