@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import labkit.files.FileTree;
+import java.util.stream.Stream;
 
 /**
  * Where a handout keeps its plans. The newest is {@code build/plan.json}. A lab or a part that only
@@ -40,9 +41,14 @@ public final class HandoutPlans {
   /** The newest, followed by the earlier ones from the last lab to the first. */
   public static List<Path> all(ProjectLayout handout) throws IOException {
     List<Path> plans = new ArrayList<>(List.of(newest(handout)));
-    FileTree.entries(handout.buildFile(EARLIER)).reversed().stream()
-        .filter(file -> file.toString().endsWith(JSON))
-        .forEach(plans::add);
+    if (Files.isDirectory(handout.buildFile(EARLIER))) {
+      try (Stream<Path> files = Files.list(handout.buildFile(EARLIER))) {
+        files
+            .filter(file -> file.toString().endsWith(JSON))
+            .sorted(Comparator.reverseOrder())
+            .forEach(plans::add);
+      }
+    }
     return plans;
   }
 }

@@ -14,7 +14,6 @@ import labkit.grader.Assignments;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.TestList;
-import org.apache.commons.lang3.StringUtils;
 
 /** {@code plan --given}: chooses the earlier labs that a new plan supplies in compiled form. */
 record GivenLabs(Plan plan, TestList testList, Assignments assignments) {
@@ -27,7 +26,6 @@ record GivenLabs(Plan plan, TestList testList, Assignments assignments) {
     packages.forEach(name -> earlier.add(Lab.numberOwning(name, all)));
 
     Set<String> chosen = new TreeSet<>(typed);
-    chosen.removeIf(StringUtils::isBlank);
     if (!earlier.containsAll(chosen)) {
       throw new UsageException(
           earlier.isEmpty()

@@ -21,6 +21,7 @@ import labkit.grader.grades.PlanFormatter;
 import labkit.grader.grades.PlanReview;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.UnreachablePoints;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
@@ -77,15 +78,15 @@ final class PlanCommand extends GraderCommand.Subcommand {
 
   @Option(
       names = "--given",
-      paramLabel = "LAB",
+      paramLabel = "LABS",
       arity = "0..1",
-      split = ",",
       preprocessor = OnlyAttachedValue.class,
       description = {
-        "Supplies earlier labs in compiled form, as in --given=2,3; without a list, those that",
-        "no other plan grades. A submission that lacks one is graded with the kit's version."
+        "Supplies earlier labs in compiled form, such as 2,3.",
+        "Without a list, it supplies those that no other plan grades.",
+        "A submission that lacks one is graded with the kit's version."
       })
-  private @Nullable List<String> given;
+  private @Nullable String given;
 
   /** Otherwise {@code plan --given lab4} would take the assignment's name for a lab. */
   static final class OnlyAttachedValue implements IParameterPreprocessor {
@@ -139,7 +140,8 @@ final class PlanCommand extends GraderCommand.Subcommand {
       plan = DefaultPlan.keepingMitTests(plan, testList);
     }
     if (given != null) {
-      plan = new GivenLabs(plan, testList, assignments).supply(given);
+      plan =
+          new GivenLabs(plan, testList, assignments).supply(List.of(StringUtils.split(given, ',')));
     }
     plan = Calibration.ofCustomTests(plan, testList, project(), machine());
     assignments.hideFromGit(file);

@@ -20,7 +20,6 @@ import labkit.grader.grades.TestList;
 import labkit.handout.Course.Assignment;
 import labkit.handout.Course.PublishedPlan;
 import labkit.handout.Course.Supply;
-import labkit.solution.PrivateTests;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -47,18 +47,12 @@ record RecordMigration(Git git, ProjectLayout project, CoursePlans plans, Handou
    * The record of format 1.
    *
    * @param parts the labs that the last handout was made for
-   * @param labs every lab that students have been given
    */
   private record Manifest(
-      @Nullable String plan,
-      List<String> parts,
-      List<String> labs,
-      List<String> packages,
-      List<String> files) {
+      @Nullable String plan, List<String> parts, List<String> packages, List<String> files) {
 
     Manifest {
       parts = List.copyOf(parts);
-      labs = List.copyOf(labs);
       packages = List.copyOf(packages);
       files = List.copyOf(files);
     }

@@ -1,35 +1,16 @@
 package labkit.handout;
 
-import static labkit.handout.HandoutRequest.RAFT;
-
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
 import labkit.KitVersion;
-import labkit.Lab;
-import labkit.ProjectLayout;
 import labkit.UsageException;
-import labkit.files.AtomicFile;
-import labkit.files.FileTree;
-import labkit.grader.Assignments;
 import labkit.handout.Course.Assignment;
 import labkit.handout.Course.PublishedPlan;
-import labkit.handout.Course.Supply;
 import labkit.handout.git.KitCheckout;
-import labkit.handout.git.Remotes;
-import labkit.handout.leaks.LeakGate;
-import labkit.handout.leaks.LeakGate.Leak;
-import labkit.packaging.Archive;
-import labkit.solution.SolutionRejectedException;
 
 /**
  * Keeps a checkout that is behind from undoing what has been published. Each check throws a {@link

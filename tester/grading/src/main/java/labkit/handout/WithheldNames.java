@@ -2,27 +2,15 @@ package labkit.handout;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
-import labkit.grader.grades.Plan;
-import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.TestList;
-import labkit.handout.Course.Assignment;
-import labkit.handout.Course.PublishedPlan;
-import labkit.handout.Course.Supply;
 import labkit.solution.PrivateTests;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which tests and files of tests stay out of a handout: those that this checkout withholds,

@@ -40,7 +40,9 @@ record TinyBuilder(Path kit, HandoutRequest request) implements Publisher.Builde
   public void compile(Set<String> packages, Path folder) throws IOException {
     for (String name : packages) {
       String field =
-          request.replaces(name) ? request.environment().get("RAFT") : referenceCanary(name);
+          request.replaces(name)
+              ? request.environment().getOrDefault("RAFT", "")
+              : referenceCanary(name);
       Archive.write(
           folder.resolve(name + ".jar"),
           Map.of(name + "/Server.class", compiledClass(name + ".Server", field)));

@@ -3,15 +3,16 @@ package labkit.handout.leaks;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Recognizes copies of secret texts by their <em>shingles</em>, which are runs of consecutive
@@ -38,7 +39,10 @@ public final class SecretTexts {
   private static final int FILTER_BITS = 24;
 
   private final Map<Long, Secret> byAllWords = new HashMap<>();
-  private final Map<Long, List<Version>> byShingle = new HashMap<>();
+  private final List<Version> versions = new ArrayList<>();
+
+  /** The values are indexes into {@link #versions}. */
+  private final Map<Long, List<Integer>> byShingle = new HashMap<>();
 
   /** Rules out most of a handout's millions of shingles without a lookup. */
   private final BitSet filter = new BitSet(1 << FILTER_BITS);
@@ -71,10 +75,11 @@ public final class SecretTexts {
       }
       words.shingles.removeIf(publicShingles::contains);
       if (words.shingles.size() >= MIN_SHINGLES) {
-        Version version =
-            new Version(words.secret, Math.min(words.shingles.size() / 2, ENOUGH_SHINGLES));
+        int index = versions.size();
+        versions.add(
+            new Version(words.secret, Math.min(words.shingles.size() / 2, ENOUGH_SHINGLES)));
         words.shingles.forEach(
-            it -> byShingle.computeIfAbsent(it, _ -> new ArrayList<>()).add(version));
+            it -> byShingle.computeIfAbsent(it, _ -> new ArrayList<>()).add(index));
       }
     }
   }
@@ -87,17 +92,15 @@ public final class SecretTexts {
     if (byAllWords.containsKey(allWords)) {
       found.add(byAllWords.get(allWords));
     }
-    Map<Version, Integer> counts = new IdentityHashMap<>();
+    int[] counts = new int[versions.size()];
     for (long shingle : matches) {
-      byShingle.getOrDefault(shingle, List.of()).forEach(it -> counts.merge(it, 1, Integer::sum));
+      byShingle.getOrDefault(shingle, List.of()).forEach(index -> counts[index]++);
     }
-    counts.entrySet().stream()
-        .filter(each -> each.getValue() >= each.getKey().threshold)
-        .sorted(
-            Map.Entry.<Version, Integer>comparingByValue()
-                .reversed()
-                .thenComparing(each -> each.getKey().secret.name()))
-        .forEach(each -> found.add(each.getKey().secret));
+    IntStream.range(0, counts.length)
+        .filter(index -> counts[index] >= versions.get(index).threshold)
+        .boxed()
+        .sorted(Comparator.comparingInt(index -> -counts[index]))
+        .forEach(index -> found.add(versions.get(index).secret));
     return found;
   }
 
