@@ -48,7 +48,7 @@ record RecordMigration(Git git, ProjectLayout project, CoursePlans plans, Handou
    *
    * @param parts the labs that the last handout was made for
    */
-  private record Manifest(
+  record Manifest(
       @Nullable String plan, List<String> parts, List<String> packages, List<String> files) {
 
     Manifest {
