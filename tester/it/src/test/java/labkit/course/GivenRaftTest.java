@@ -2,21 +2,19 @@ package labkit.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import labkit.KitVersion;
-import labkit.ProjectLayout;
 import labkit.grader.Assignments;
-import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.packaging.Archive;
 import labkit.sandbox.Sandbox;
-import labkit.solution.SolutionCompiler;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import released.Release;
 
 /** Whether a Lab 4 submission needs its own Raft depends only on the current plan. */
 @Tag("long")
@@ -48,20 +46,13 @@ class GivenRaftTest extends GradingTestBase {
     assertThat(Files.readString(out.resolve("ada/feedback/index.html")))
         .doesNotContain(folder.toString());
 
-    supplyTheSkeletonAsRaft();
-    run(folder.resolve("again"));
-    assertThat(SubmissionResult.read(folder.resolve("again/ada")))
-        .returns(Status.GRADED, SubmissionResult::status)
-        .returns(OptionalDouble.of(0), SubmissionResult::points);
-  }
-
-  /** What {@code make handout RAFT=} leaves for the grader. */
-  private void supplyTheSkeletonAsRaft() throws Exception {
-    Path classes = folder.resolve("classes");
-    SolutionCompiler.compilePackages(
-        ProjectLayout.CURRENT, Map.of("RAFT", "src/skeleton/java"), List.of("raft"), classes);
-    Path raft = classes.resolve("raft");
-    Archive.write(Assignments.raftBeside(folder.resolve("plan.json")), raft, raft);
+    // This is where make handout RAFT= leaves the course's own Raft.
+    Map<String, byte[]> raft = Archive.read(Release.last().file("raft.jar"), _ -> true);
+    raft.put("raft/Ours.class", ClassFile.of().build(ClassDesc.of("raft.Ours"), _ -> {}));
+    Archive.write(Assignments.raftBeside(folder.resolve("plan.json")), raft);
+    run();
+    assertThat(result("ada").points()).hasValue(6);
+    assertThat(out.resolve("ada/classes/given/raft/Ours.class")).exists();
   }
 
   private GradeCommand.Output check(String plan, Path submission) throws Exception {
