@@ -131,12 +131,14 @@ record SuppliedLabs(
       }
     }
     if (!unnamed.isEmpty()) {
+      Set<String> given = new TreeSet<>(unnamed);
+      chosen.ifPresent(it -> given.addAll(it.plan().givenPackages()));
       throw new UsageException(
-          "%s does not supply %s, which students need but do not write; add \"%s\" to its \"given\" list, or assign that code with PARTS=\"%s\""
+          "%s does not supply %s, which students need but do not write; set \"given\": [\"%s\"] there, or assign that code with PARTS=\"%s\""
               .formatted(
                   chosen.map(ChosenPlan::name).orElse("The plan"),
                   String.join(", ", unnamed),
-                  String.join("\", \"", unnamed),
+                  String.join("\", \"", given),
                   String.join(" ", theirLabs)));
     }
   }
