@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.course.reports.Exports;
 import labkit.course.reports.Exports.Format;
+import labkit.course.reports.Visibility;
+import labkit.course.results.ClassResults;
 import labkit.files.FileTree;
 import labkit.grader.grades.SubmissionResult;
 import labkit.runner.ShellCommand;
@@ -84,7 +86,7 @@ record GradedClass(Path folder, ShellCommand.Result output) {
   void export() throws IOException, InterruptedException {
     Instructor.run("build/grade export gradescope '%s'".formatted(out()));
     for (Format format : List.of(Format.PRAIRIELEARN, Format.AUTOLAB, Format.JUNIT)) {
-      Exports.write(format, out()); // as that command would
+      Exports.write(format, ClassResults.read(out()), Visibility.VISIBLE); // as that command would
     }
     Path roster = Files.writeString(folder.resolve("roster.csv"), "ID\nada\nbob\ncy\ndee\neve\n");
     Instructor.tryToRun("build/grade gradebook '%s' '%s'".formatted(out(), roster));

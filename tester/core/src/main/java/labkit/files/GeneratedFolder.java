@@ -38,20 +38,39 @@ public final class GeneratedFolder {
   private static final Set<String> IGNORED_NAMES = Set.of(".DS_Store", "Thumbs.db", CHECKSUMS);
 
   private final Path folder;
+  private final Path ownList;
   private final Set<String> checksums = new HashSet<>();
 
-  private GeneratedFolder(Path folder) {
+  private GeneratedFolder(Path folder, Path ownList) {
     this.folder = folder;
+    this.ownList = ownList;
   }
 
   /** Opens a folder, which need not exist yet. */
   public static GeneratedFolder open(Path folder) throws IOException {
-    GeneratedFolder opened = new GeneratedFolder(folder);
-    Path list = folder.resolve(CHECKSUMS);
-    if (Files.isRegularFile(list)) {
-      opened.checksums.addAll(Files.readAllLines(list, ISO_8859_1));
+    return open(folder, List.of(), folder.resolve(CHECKSUMS));
+  }
+
+  /** Opens a folder that has further lists of checksums. New ones go to {@code ownList}. */
+  public static GeneratedFolder open(Path folder, List<Path> otherLists, Path ownList)
+      throws IOException {
+    GeneratedFolder opened = new GeneratedFolder(folder, ownList);
+    for (Path list :
+        Stream.concat(Stream.of(folder.resolve(CHECKSUMS)), otherLists.stream()).toList()) {
+      if (Files.isRegularFile(list)) {
+        opened.checksums.addAll(Files.readAllLines(list, ISO_8859_1));
+      }
     }
     return opened;
+  }
+
+  public int checksumCount() {
+    return checksums.size();
+  }
+
+  /** Whether the kit has ever written these contents to the file. */
+  public boolean hasRecorded(Path file, byte[] contents) {
+    return checksums.contains(checksumOf(file, contents));
   }
 
   /** Records that the kit wrote everything that is now in the folder. */
@@ -71,7 +90,7 @@ public final class GeneratedFolder {
    * leave a file that looks like a person's.
    */
   public void record(Path file, byte[] contents) throws IOException {
-    append(HexFormat.of().formatHex(digestOfName(file).digest(contents)));
+    append(checksumOf(file, contents));
   }
 
   /**
@@ -134,8 +153,7 @@ public final class GeneratedFolder {
 
   private void append(String checksum) throws IOException {
     if (checksums.add(checksum)) {
-      Path list = Files.createDirectories(folder).resolve(CHECKSUMS);
-      Files.writeString(list, checksum + "\n", CREATE, APPEND);
+      Files.writeString(FileTree.withParents(ownList), checksum + "\n", CREATE, APPEND);
     }
   }
 
@@ -145,6 +163,10 @@ public final class GeneratedFolder {
       in.transferTo(OutputStream.nullOutputStream());
     }
     return HexFormat.of().formatHex(digest.digest());
+  }
+
+  private String checksumOf(Path file, byte[] contents) {
+    return HexFormat.of().formatHex(digestOfName(file).digest(contents));
   }
 
   private MessageDigest digestOfName(Path file) {

@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
+import labkit.course.intake.Batch;
+import labkit.course.intake.BatchReader;
 import labkit.engine.MemoryBudget;
 import labkit.files.FileTree;
 import labkit.grader.GradingMachine;
@@ -83,11 +84,19 @@ final class Calibration {
   static Optional<Map<String, Double>> measure(GradingSettings settings, int jobs)
       throws IOException, InterruptedException {
     Path scratch = Files.createDirectories(settings.kit().project().graderTarget());
-    ResultsFolder results = new ResultsFolder(Files.createTempDirectory(scratch, SKELETON));
+    Path folder = Files.createTempDirectory(scratch, SKELETON);
+    ResultsFolder results = new ResultsFolder(folder.resolve("marks"));
     try {
+      Submission.write(skeleton(settings), folder.resolve("class").resolve(SKELETON));
+      try (Batch batch = new Batch(settings.kit().project(), folder.resolve("class"))) {
+        new BatchReader(batch, results)
+            .deliver(SKELETON, settings.plan(), settings.testList(), /* replacesEarlier= */ false);
+      }
+      GradingSettings temporary = settings.withResults(results);
+      Worklist work = new Worklist(temporary);
+      work.add(SKELETON);
       Optional<GradingSummary> summary =
-          Grading.run(
-              settings.withResults(results), List.of(skeleton(settings)), jobs, Optional.empty());
+          Grading.run(temporary, work.submissions(), jobs, Optional.empty());
       if (summary.isEmpty() || summary.get().exitStatus() == GraderCommand.EXIT_INCOMPLETE) {
         return Optional.empty();
       }
@@ -96,25 +105,24 @@ final class Calibration {
               .filter(test -> test.passed() > 0)
               .collect(Collectors.toMap(TestResult::name, TestResult::high)));
     } finally {
-      FileTree.delete(results.path());
+      FileTree.delete(folder);
     }
   }
 
   /** Has the reference's code for the labs that these build on, as a student's would work too. */
-  private static Submission skeleton(GradingSettings settings) throws IOException {
-    Submission skeleton = settings.kit().skeleton();
+  private static Map<String, byte[]> skeleton(GradingSettings settings) throws IOException {
     Set<String> earlier =
         Lab.all(settings.kit().project()).stream()
             .filter(lab -> !lab.isSolvedSeparately())
             .map(Lab::testPackage)
             .filter(name -> settings.labs().stream().noneMatch(it -> it.testPackage().equals(name)))
             .collect(Collectors.toSet());
-    SortedMap<String, byte[]> files = new TreeMap<>(skeleton.files());
+    SortedMap<String, byte[]> files = settings.kit().skeleton().files();
     for (String name : earlier) {
       FileNames.filesUnder(name, files).clear();
       files.putAll(FileNames.filesUnder(name, settings.kit().reference().files()));
     }
-    return new Submission(SKELETON, SKELETON, skeleton.origin(), files, List.of(), List.of());
+    return files;
   }
 
   /** Throws if these floors would leave a correct solution without any points in some part. */

@@ -16,7 +16,7 @@ import labkit.files.FileTree;
 import labkit.grader.Assignments;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.compilation.SubmissionPreparation;
-import labkit.grader.grades.AboutFile;
+import labkit.grader.compilation.SubmissionPreparation.Prepared;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.PlanReview;
@@ -25,6 +25,7 @@ import labkit.grader.grades.UnreachablePoints;
 import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Spool;
 import labkit.grader.submissions.Submission;
+import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.Isolation;
 import labkit.sandbox.Sandbox;
 import org.jspecify.annotations.Nullable;
@@ -125,11 +126,11 @@ final class CheckCommand extends GraderCommand.Subcommand {
     Path workFolder = Files.createDirectories(project().graderTarget());
     Path folder = Files.createTempDirectory(workFolder, "check-");
     try {
-      List<String> reasons = preparation.prepare(submission, folder, ruleExemptions, labs).why();
-      for (String note : AboutFile.read(folder).map(AboutFile::notes).orElse(List.of())) {
-        System.out.println(prefix + "note: " + note);
-      }
-      return reasons;
+      Prepared prepared = preparation.build(submission, folder, ruleExemptions, labs);
+      prepared.about().notes().forEach(note -> System.out.println(prefix + "note: " + note));
+      return prepared.intake().why();
+    } catch (InconclusiveException e) {
+      return List.of(String.valueOf(e.getMessage()));
     } finally {
       FileTree.delete(folder);
     }

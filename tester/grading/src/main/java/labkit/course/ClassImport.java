@@ -1,48 +1,60 @@
 package labkit.course;
 
+import static java.util.function.Predicate.not;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.UsageException;
 import labkit.course.intake.Batch;
 import labkit.course.intake.BatchReader;
+import labkit.course.intake.Reading;
 import labkit.events.Plurals;
-import labkit.files.FileTree;
 import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.compilation.KitClasses;
-import labkit.grader.grades.Plan;
-import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.PlainText;
+import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.submissions.Submission;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Brings a batch of uploads into a results folder, as one step that no other command can interleave
- * with. Afterward each of its rows has the batch's upload, and a truthful result. The commands that
- * grade a class share its options.
+ * Adds a batch of uploads to a results folder, as one step that no other command can interleave
+ * with, and finds the code to grade. The commands that grade a class share its options.
  */
 final class ClassImport {
+
   private static final int MAX_LISTED_IDS = 10;
+  private static final int MAX_MESSAGE_LENGTH = 600;
 
   /** Importing this many takes long enough to be worth a line, even in a log. */
   private static final int LARGE_CLASS = 50;
+
+  private static final String MAKE_GRADE_HINT =
+      "; to grade a class, run make grade SUBMISSIONS=FOLDER. Students run make grade in a handout, which make handout writes";
 
   @Mixin RunOptions options = new RunOptions();
 
   @Option(
       names = "--submissions",
       paramLabel = "FOLDER",
-      required = true,
-      description =
-          "An LMS export, or a folder with one folder, zip or tar per student (make: SUBMISSIONS).")
-  Path source = Path.of("");
+      description = {
+        "An LMS export, or a folder with one folder, zip or tar per student (make: SUBMISSIONS).",
+        "Leave it out to grade the work that the results already have."
+      })
+  @Nullable Path source;
 
   @Option(
       names = "--out",
@@ -51,10 +63,22 @@ final class ClassImport {
   private @Nullable Path out;
 
   /**
-   * @param settings with the plan and the seeds that apply in the folder
+   * What a command asks for.
+   *
+   * @param only the IDs that the user has chosen; empty for everyone
+   * @param replacesEarlier whether those students' other uploads no longer count
+   * @param writesReports false for a job that leaves the tables and pages to a later command
+   */
+  record Request(List<String> only, boolean replacesEarlier, boolean writesReports) {}
+
+  /**
+   * The work to do.
+   *
+   * @param settings with the seeds that apply in the folder
    * @param batchIds everyone in the batch, whether chosen or not
-   * @param unfinished the chosen IDs that have work left
-   * @param outdated the IDs outside the batch that have work left
+   * @param submissions the chosen ones, followed by any others that have work left
+   * @param unfinished the IDs of those that have work left
+   * @param unreadable how many chosen rows have facts that are missing or damaged
    * @param hasRejectedUploads whether a row ignored an upload that is not for this assignment
    */
   record Imported(
@@ -62,92 +86,65 @@ final class ClassImport {
       List<String> batchIds,
       List<Submission> submissions,
       List<String> unfinished,
-      List<String> outdated,
+      int unreadable,
       boolean hasRejectedUploads) {}
 
   /** Throws if a path cannot work, without creating any file. */
   Assignment findAssignment() throws IOException {
     Assignment assignment = options.assignment.find(out);
     KitClasses.requireUsableOnClassPath(assignment.results().path());
-    if (!Files.exists(source)) {
+    if (source == null && !assignment.results().hasRows()) {
+      throw new UsageException(
+          "--submissions is required"
+              + (MakeVariables.invokedByMake() ? MAKE_GRADE_HINT : ", unless you collect first"));
+    } else if (source != null && !Files.exists(source)) {
       throw new UsageException("submissions folder not found: " + source);
     }
     assignment.results().requireSupportedFormats();
     return assignment;
   }
 
-  /**
-   * @param only the IDs that the user has chosen; empty for the whole batch
-   * @param writesReports false for a job that leaves the tables and pages to a later command
-   */
-  Imported run(
-      Assignment assignment, GradingSettings requested, List<String> only, boolean writesReports)
+  Imported run(Assignment assignment, GradingSettings requested, Request request)
       throws IOException {
+    Enrollment enrollment = new Enrollment(assignment, requested);
     ResultsFolder results = assignment.results();
-    if (!FileTree.entries(results.path()).isEmpty() && !results.locks().haveBeenUsed()) {
-      // Refuse someone's own folder before locking adds anything to it.
-      try (Batch batch = open(requested)) {
-        new EditGuard(results).requireUsable(new BatchReader(batch, results).rows());
-      }
+    Path path = source;
+    if (path == null) {
+      return enrollment.withLock(
+          results::ids,
+          () -> {
+            List<String> ids = selectedIds(request.only, results.ids(), results.path());
+            GradingSettings settings = enrollment.enroll(Map.of(), ids, request.writesReports);
+            return read(settings, ids, Optional.empty(), request);
+          });
     }
-    MakeVariables.assignments().hideFromGit(results.path());
-    return results
-        .locks()
-        .call(() -> {
-          try (Batch batch = open(requested)) {
-            return runWithLock(
-                new BatchReader(batch, results), assignment, requested, only, writesReports);
-          }
-        });
+    try (Batch batch = open(requested, path)) {
+      return enrollment.withLock(
+          () -> new BatchReader(batch, results).rows(),
+          () -> {
+            BatchReader reader = new BatchReader(batch, results);
+            List<String> ids = selectedIds(request.only, reader.rows(), path);
+            Map<String, Owner> owners = new TreeMap<>(reader.owners());
+            owners.keySet().retainAll(Set.copyOf(ids));
+            GradingSettings settings = enrollment.enroll(owners, ids, request.writesReports);
+            return read(settings, ids, Optional.of(reader), request);
+          });
+    }
   }
 
-  private Imported runWithLock(
-      BatchReader batch,
-      Assignment assignment,
-      GradingSettings requested,
-      List<String> only,
-      boolean writesReports)
-      throws IOException {
-    ResultsFolder results = assignment.results();
-    // Another command may have begun to use the folder since the settings were read.
-    EarlierGrading.requireSameAssignment(assignment, requested.plan(), requested.testList());
-    assignment.openKey();
-    List<String> ids = selectedIds(only, batch.rows());
-    // Only the selected submissions' journals, because a batch system runs many graders at once.
-    for (String id : ids) {
-      results.requireSupportedRuns(id);
+  private static Batch open(GradingSettings settings, Path path) throws IOException {
+    try {
+      return new Batch(settings.kit().project(), path);
+    } catch (NotDirectoryException _) {
+      throw new UsageException(path + " is neither a folder nor a zip");
     }
-    if (writesReports) {
-      new EditGuard(results).checkReportsAnd(ids);
-    } else {
-      new EditGuard(results).checkRows(ids);
-    }
-
-    EarlierGrading earlier =
-        only.isEmpty()
-            ? EarlierGrading.forAll(results, batch.owners())
-            : EarlierGrading.forSome(results, batch.owners(), ids);
-    Plan plan = earlier.resume(requested, assignment.planFile());
-    GradingSettings settings =
-        options.withPlanAndKey(plan, assignment.attach(MakeVariables.assignments()), requested);
-    List<Submission> chosen = read(batch, ids, settings);
-    List<String> unfinished = new PendingGrades(settings).record(chosen);
-    List<String> outdated =
-        earlier.isWholeClass() ? new PendingGrades(settings).update(earlier.otherIds()) : List.of();
-    if (only.isEmpty() && !earlier.otherIds().isEmpty()) {
-      System.err.printf(
-          "%s has nothing from %s, whose earlier uploads still count; to drop a student, delete their folder in %s%n",
-          source, abbreviate(earlier.otherIds()), results.path());
-    }
-    return new Imported(
-        settings, batch.rows(), chosen, unfinished, outdated, batch.hasRejectedUploads());
   }
 
   static String abbreviate(List<String> ids) {
     return Plurals.abbreviate(ids, MAX_LISTED_IDS);
   }
 
-  private List<String> selectedIds(List<String> only, List<String> allIds) {
+  private static List<String> selectedIds(List<String> only, List<String> allIds, Path place) {
     if (only.isEmpty()) {
       return allIds;
     }
@@ -155,7 +152,7 @@ final class ClassImport {
         only.stream().flatMap(argument -> splitIds(argument, allIds)).distinct().toList();
     for (String id : chosen) {
       if (!allIds.contains(id)) {
-        throw new UsageException("submission %s not found in %s".formatted(id, source));
+        throw new UsageException("submission %s not found in %s".formatted(id, place));
       }
     }
     return chosen;
@@ -166,52 +163,57 @@ final class ClassImport {
     return allIds.contains(argument) ? Stream.of(argument) : Arrays.stream(argument.split(","));
   }
 
-  // ---- Reading the batch
+  // ---- Reading the rows
 
-  private Batch open(GradingSettings settings) throws IOException {
-    try {
-      return new Batch(settings.kit().project(), source);
-    } catch (NotDirectoryException _) {
-      throw new UsageException(source + " is neither a folder nor a zip");
-    }
-  }
-
-  /**
-   * Reads these submissions, keeping the packages that the plan's labs need and adding the given
-   * packages: those that students got precompiled.
-   */
-  private List<Submission> read(BatchReader reader, List<String> ids, GradingSettings settings)
+  private Imported read(
+      GradingSettings settings, List<String> ids, Optional<BatchReader> batch, Request request)
       throws IOException {
-    KitClasses kit = settings.kit();
     ResultsFolder results = settings.resultsFolder();
     if (ids.size() >= LARGE_CLASS) {
-      System.err.printf("reading %d submissions from %s%n", ids.size(), source);
+      System.err.printf("reading %d submissions%n", ids.size());
     }
-    List<Submission> all;
     try (GradingProgress progress = new GradingProgress("submissions read", ids.size(), 0)) {
-      all = reader.read(ids, settings.plan(), settings.testList(), progress::countFinished);
-    }
-    for (String message : reader.messages()) {
-      results.announce(message);
-    }
-    for (Submission submission : all) {
-      if (submission.notes().contains(Submission.STARTER_CODE_NOTE)) {
-        results.announce(submission.id() + ": " + Submission.STARTER_CODE_NOTE);
+      if (batch.isPresent()) {
+        for (String id : ids) {
+          batch.get().deliver(id, settings.plan(), settings.testList(), request.replacesEarlier);
+          progress.countFinished();
+        }
       }
     }
-    return all.stream()
-        .map(submission -> noteUnusedRaft(submission, settings))
-        .map(submission -> kit.addGivenPackages(submission, settings.plan().givenPackages()))
-        .toList();
+    Worklist work = new Worklist(settings);
+    boolean hasRejectedUploads = false;
+    for (String id : ids) {
+      Optional<Reading> reading = work.add(id);
+      if (reading.isPresent() && batch.isPresent()) {
+        announce(reading.get(), results);
+        hasRejectedUploads |= reading.get().hasRejectedUploads();
+      }
+    }
+    int unreadable = ids.size() - work.submissions().size();
+    List<String> others = results.ids().stream().filter(not(Set.copyOf(ids)::contains)).toList();
+    if (request.only.isEmpty() && !others.isEmpty()) {
+      System.err.printf(
+          "%s has nothing from %s, whose earlier work still counts; to drop a student, delete their folder in %s%n",
+          source, abbreviate(others), results.path());
+      work.addUnfinished(others);
+    }
+    return new Imported(
+        settings,
+        batch.map(BatchReader::rows).orElse(ids),
+        work.submissions(),
+        work.unfinished(),
+        unreadable,
+        hasRejectedUploads);
   }
 
-  /** A student whose handout lacks the kit's Raft can replay a failure only on their own. */
-  private static Submission noteUnusedRaft(Submission submission, GradingSettings settings) {
-    return submission.hasPackage("raft")
-            && !settings.rafts().contains(RaftImplementation.OWN)
-            && !settings.plan().givenPackages().contains("raft")
-        ? submission.withNote(
-            "the tests ran on the kit's Raft, so a replay on your own Raft may end differently")
-        : submission;
+  private static void announce(Reading reading, ResultsFolder results) throws IOException {
+    Submission submission = reading.submission();
+    List<String> messages = new ArrayList<>(reading.messages());
+    if (submission.notes().contains(Submission.STARTER_CODE_NOTE)) {
+      messages.add(Submission.STARTER_CODE_NOTE);
+    }
+    for (String message : messages) {
+      results.announce(submission.id() + ": " + PlainText.sanitizeLine(message, MAX_MESSAGE_LENGTH));
+    }
   }
 }

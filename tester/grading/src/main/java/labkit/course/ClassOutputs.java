@@ -6,39 +6,67 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import labkit.course.reports.ClassReport;
 import labkit.course.reports.Exports;
+import labkit.course.reports.Visibility;
 import labkit.course.results.AuditGaps;
 import labkit.course.results.ClassResults;
+import labkit.course.results.ClassResults.Missing;
+import labkit.course.results.Grades;
+import labkit.course.results.StoredGrades;
+import labkit.files.AtomicFile;
+import labkit.files.FileChecksum;
 import labkit.grader.GitIgnore;
 import labkit.grader.ResultsFolder;
-import labkit.grader.StoredGrades;
 import labkit.grader.grades.AboutFile;
-import labkit.grader.grades.DecisionFile;
-import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.Facts;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.ShortHash;
+import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 
 /** What an instructor gets from a results folder: tables, pages, and warnings about the grades. */
 record ClassOutputs(ResultsFolder results) {
 
+  /** Has a hash of what the tables and pages show, and is written after them. */
+  private static final String SHOWN = ".shown";
+
   /** Writes the CSV tables, the class report, and each student's feedback page. */
-  void writeReports(TestList testList) throws IOException {
-    results
-        .locks()
-        .run(() -> {
-          Exports.write(Exports.Format.CSV, results.path());
-          Exports.refreshExcelTables(results.path());
-          ClassReport.write(
-              results.path(),
-              testList,
-              unknownIdNotes(PlanFile.readUnchecked(results.planFile()), List.of()));
-        });
+  void writeReports(ClassResults all, TestList testList) throws IOException {
+    Files.deleteIfExists(results.path().resolve(SHOWN));
+    Exports.write(Exports.Format.CSV, all, Visibility.VISIBLE);
+    Exports.refreshExcelTables(all);
+    ClassReport.write(
+        all, testList, unknownIdNotes(PlanFile.readUnchecked(results.planFile()), List.of()));
+    AtomicFile.write(results.path().resolve(SHOWN), hashOf(all));
+  }
+
+  /** Returns the current grades, after rewriting any tables and pages that show others. */
+  ClassResults refresh(StoredGrades grades) throws IOException {
+    ClassResults all = grades.current();
+    if (grades instanceof Grades
+        && !results.isReadOnly()
+        && Files.exists(results.path().resolve(ClassReport.NAME))
+        && !GraderFiles.holds(results.path().resolve(SHOWN), hashOf(all))) {
+      writeReports(all, grades.testList());
+    }
+    return all;
+  }
+
+  private static String hashOf(ClassResults all) throws IOException {
+    ShortHash hash = new ShortHash().add(all.missing().toString());
+    for (SubmissionResult result : all.results()) {
+      for (String name : List.of(SubmissionResult.NAME, AboutFile.NAME, StudentsFile.NAME)) {
+        Path file = all.folder(result).resolve(name);
+        hash.add(Files.exists(file) ? FileChecksum.of(file) : "");
+      }
+    }
+    return hash.toString();
   }
 
   /**
@@ -47,57 +75,32 @@ record ClassOutputs(ResultsFolder results) {
    */
   void hideFromGit(Collection<String> ids) throws IOException {
     GitIgnore.add(results.path().resolve(ClassReport.NAME));
-
+    GitIgnore.add(new Facts(results.path()).folder());
     for (String id : ids) {
       GitIgnore.add(results.submissionFolder(id));
     }
   }
 
   /** Every command that hands out grades warns about points without an audit. */
-  void printAuditWarnings(TestList testList) throws IOException {
-    AuditGaps.find(ClassResults.read(results.path()), testList)
-        .forEach(gap -> System.err.println(gap.warning()));
+  static void printAuditWarnings(ClassResults all, TestList testList) throws IOException {
+    AuditGaps.find(all, testList).forEach(gap -> System.err.println(gap.warning()));
   }
 
-  /** Recomputes every stored result, and returns the exit status. */
-  int recomputeAll(TestList testList) throws IOException {
-    return results.locks().call(() -> recomputeWithLock(testList));
-  }
-
-  private int recomputeWithLock(TestList testList) throws IOException {
-    StoredGrades grades = StoredGrades.open(results, testList);
+  /** Recomputes every result, and returns the exit status. Call it with the folder's lock. */
+  int recomputeAll(StoredGrades grades) throws IOException {
     unknownIdNotes(grades.plan(), List.of()).forEach(System.err::println);
-    List<String> ids = results.ids();
+    new EditGuard(results).checkReportsAnd(results.ids());
+    ClassResults all = grades.recompute(System.err::println);
     GradingSummary summary = new GradingSummary();
-    summary.expect(ids.size());
-    // Compute everything before writing anything, since a newer kit's journal format throws.
-    List<SubmissionResult> all = new ArrayList<>();
-    for (String id : ids) {
-      Path row = results.submissionFolder(id);
-      Optional<IntakeFile> intake = IntakeFile.read(row);
-      if (intake.isPresent()) {
-        try {
-          all.add(DecisionFile.apply(row, intake.get(), grades.earned(intake.get())));
-        } catch (StoredGrades.UnavailableException e) {
-          System.err.println(e.getMessage());
-        }
-      } else if (Files.notExists(row.resolve(IntakeFile.NAME))) {
-        System.err.println(id + ": compiling it has not finished; rerun the grader to resume");
-      } else {
-        System.err.println(id + ": intake.json is corrupt; regrade this submission");
-      }
-    }
-    new EditGuard(results).checkReportsAnd(ids);
-    grades.adoptPlan(ids);
-    for (SubmissionResult result : all) {
-      for (String problem : grades.write(result)) {
-        System.err.println(result.id() + ": " + problem);
-      }
+    summary.expect(all.results().size());
+    summary.expect(
+        (int) all.missing().stream().map(Missing::id).filter(results.ids()::contains).count());
+    for (SubmissionResult result : all.results()) {
       summary.add(result);
       System.out.println(GradingSummary.lineFor(result));
     }
-    writeReports(testList);
-    printAuditWarnings(testList);
+    writeReports(all, grades.testList());
+    printAuditWarnings(all, grades.testList());
     System.out.println(summary.totalsLine());
     return summary.exitStatus();
   }

@@ -2,18 +2,17 @@ package labkit.course;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.UsageException;
+import labkit.course.results.StoredGrades;
+import labkit.course.results.StoredGrades.Undecided;
 import labkit.grader.ResultsFolder;
-import labkit.grader.StoredGrades;
 import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
-import labkit.grader.grades.TestList;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Parameters;
     name = "decide",
     description = {
       "Sets a submission's grade, for example after a review.",
-      "If the student resubmits or the tests give other points, the row needs review again."
+      "If the student resubmits or earns other points, the row needs review again."
     },
     footer = {
       "  build/grade decide grading/marks ada 40 \"The clerks share a static map.\"",
@@ -55,45 +54,32 @@ final class DecideCommand extends GraderCommand.Subcommand {
 
   @Override
   public Integer call() throws IOException {
-    ResultsFolder results = GraderCommand.openResults(out);
-    return results.locks().call(() -> decide(results));
+    return OpenAssignment.call(out, project(), this::decide);
   }
 
-  private int decide(ResultsFolder results) throws IOException {
-    if (!results.ids().contains(id)) {
-      throw new UsageException(
-          "submission %s not found in %s; check its ID in grades.csv, or grade it first"
-              .formatted(id, results.path()));
-    }
-    Path folder = results.submissionFolder(id);
-    IntakeFile intake =
-        IntakeFile.read(folder)
-            .orElseThrow(() ->
-                new UsageException(
-                    id + " has no readable intake.json; finish grading this submission first"));
-    TestList testList = TestList.read(project());
-    StoredGrades grades = StoredGrades.open(results, testList);
-    SubmissionResult earned = grades.earned(intake);
-    Optional<DecisionFile> decision = parseDecision(intake, earned);
-    if (isRemoval && Files.notExists(folder.resolve(DecisionFile.NAME))) {
+  private int decide(OpenAssignment open) throws IOException {
+    open.requireRow(id);
+    ResultsFolder results = open.results();
+    StoredGrades grades = open.grades();
+    Undecided earned = grades.undecided(id);
+    Optional<DecisionFile> decision = parseDecision(earned.intake(), earned.result());
+    List<DecisionFile> earlier = grades.decisions(id);
+    if (isRemoval
+        && earlier.isEmpty()
+        && Files.notExists(results.submissionFolder(id).resolve(DecisionFile.NAME))) {
       throw new UsageException(id + " has no decision to remove");
     }
     new EditGuard(results).checkReportsAnd(List.of(id));
-
-    Optional<DecisionFile> earlier = DecisionFile.read(folder);
-    if (earlier.isPresent()) {
-      results.announce(id + ": withdrawing the decision in which " + earlier.get().describe());
+    for (DecisionFile each : earlier) {
+      results.announce(id + ": withdrawing the decision in which " + each.describe());
     }
-    if (decision.isPresent()) {
-      decision.get().write(folder);
-    } else {
-      Files.delete(folder.resolve(DecisionFile.NAME));
+    grades.decide(id, decision);
+    for (SubmissionResult result : open.showNewFacts().results()) {
+      if (result.id().equals(id)) {
+        results.log(GradingSummary.lineFor(result));
+        System.out.println(GradingSummary.lineFor(result));
+      }
     }
-    SubmissionResult result = DecisionFile.apply(folder, intake, earned);
-    grades.write(result);
-    results.log(GradingSummary.lineFor(result));
-    new ClassOutputs(results).writeReports(testList);
-    System.out.println(GradingSummary.lineFor(result));
     return GraderCommand.EXIT_OK;
   }
 

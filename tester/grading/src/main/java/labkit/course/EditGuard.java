@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import labkit.UsageException;
 import labkit.course.reports.ClassReport;
 import labkit.course.reports.Exports;
@@ -19,7 +18,6 @@ import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.PlanFile;
-import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.SubmissionResult;
 
 /**
@@ -49,8 +47,9 @@ record EditGuard(ResultsFolder results) {
     for (String id : ids) {
       Path row = results.submissionFolder(id);
       Path result = row.resolve(SubmissionResult.NAME);
-      if (JsonFile.tryRead(result, SubmissionResult.class).isPresent()) {
-        new GraderFiles(row).requireUnedited(result);
+      if (new GraderFiles(row).isEdited(result)
+          && JsonFile.tryRead(result, SubmissionResult.class).isPresent()) {
+        throw GraderFiles.refusal(result);
       }
     }
   }
@@ -62,10 +61,9 @@ record EditGuard(ResultsFolder results) {
     if (results.isInitialized() || results.hasRows()) {
       return;
     }
-    for (String name : Stream.concat(Stream.of(RosterFile.NAME), ids.stream()).toList()) {
-      Path path = results.path().resolve(name);
-      if (!new GraderFiles(path).hasChecksums()
-          && !GeneratedFolder.open(path).changes().isEmpty()) {
+    for (String id : ids) {
+      Path path = results.submissionFolder(id);
+      if (!new GraderFiles(path).hasChecksums() && !GeneratedFolder.open(path).changes().isEmpty()) {
         throw new UsageException(
             "%s is not a results folder, and grading would overwrite %s; choose another folder with --out"
                 .formatted(results.path(), path));
@@ -104,10 +102,10 @@ record EditGuard(ResultsFolder results) {
   }
 
   private static void adoptRow(Path row) throws IOException {
-    if (Files.exists(row.resolve(GeneratedFolder.CHECKSUMS))) {
+    GraderFiles files = new GraderFiles(row);
+    if (files.hasChecksums()) {
       return;
     }
-    GraderFiles files = new GraderFiles(row);
     files.adopt(new StoredCode(row).sources());
     for (String name :
         List.of(SubmissionResult.NAME, SubmissionLink.FEEDBACK_PAGE, ResultsFolder.EXPORTS)) {

@@ -97,6 +97,10 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
       throw new UsageException(
           "hosted autograders are too slow for the audit; set \"audit\" to \"none\" in the plan");
     }
+    if (!plan.handParts().isEmpty()) {
+      throw new UsageException(
+          "a hosted autograder cannot wait for parts that you grade by hand; remove \"byHand\" from the plan, and grade those on the host");
+    }
     new UnreachablePoints(plan, testList).warnings().forEach(System.err::println);
     warnOfHostLimits(plan, testList, timeLimitSeconds);
     course.openKey();

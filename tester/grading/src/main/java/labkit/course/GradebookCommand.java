@@ -5,15 +5,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import labkit.UsageException;
 import labkit.course.gradebook.GradebookExport;
 import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookOptions;
+import labkit.course.results.ClassResults;
+import labkit.course.results.Grades;
+import labkit.course.results.StoredGrades;
 import labkit.grader.Assignment;
-import labkit.grader.Assignment.PlanConflict;
-import labkit.grader.ResultsFolder;
-import labkit.grader.grades.PlanFile;
-import labkit.grader.grades.TestList;
+import labkit.grader.Assignments;
+import labkit.grader.grades.KitRecord;
+import labkit.grader.grades.Plan;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -52,7 +53,7 @@ final class GradebookCommand extends GraderCommand.Subcommand {
   @Option(
       names = "--id-column",
       paramLabel = "HEADING",
-      description = "The column with the students' IDs, if it is not recognized.")
+      description = GraderCommand.HELP_ID_COLUMN)
   private @Nullable String idColumn;
 
   @Option(
@@ -63,27 +64,41 @@ final class GradebookCommand extends GraderCommand.Subcommand {
 
   @Override
   public Integer call() throws IOException {
-    Assignment assignment = MakeVariables.assignments().findGraded(out, null);
-    Optional<PlanConflict> conflict = assignment.findPlanConflict();
-    if (conflict.filter(PlanConflict::isResolvable).isPresent()) {
-      throw new UsageException(conflict.get().message());
-    }
-    ResultsFolder results = assignment.results();
-    TestList testList = TestList.read(project());
+    return OpenAssignment.call(out, project(), this::fillIn);
+  }
+
+  private int fillIn(OpenAssignment open) throws IOException {
+    StoredGrades grades = open.grades();
+    ClassOutputs outputs = new ClassOutputs(open.results());
+    ClassResults all = outputs.refresh(grades);
     GradebookOptions options = new GradebookOptions(column, idColumn, points);
-    GradebookFindings findings =
-        results.locks().call(() -> GradebookExport.write(results.path(), file, options, testList));
+    GradebookFindings findings = GradebookExport.write(all, grades.plan(), grades.testList(), file, options);
     System.out.print(findings.text());
-    ClassOutputs outputs = new ClassOutputs(results);
-    outputs.printAuditWarnings(testList);
+    ClassOutputs.printAuditWarnings(all, grades.testList());
     // A waiver under a mistyped ID leaves its student with the wrong grade.
-    List<String> doubts =
-        new ArrayList<>(
-            outputs.unknownIdNotes(PlanFile.readUnchecked(results.planFile()), List.of()));
-    conflict.ifPresent(it -> doubts.add("note: " + it.message()));
-    doubts.forEach(System.err::println);
-    return findings.isComplete() && doubts.isEmpty()
+    List<String> notes = new ArrayList<>(outputs.unknownIdNotes(grades.plan(), List.of()));
+    if (grades instanceof Grades computed) {
+      findChangedTests(open.assignment(), computed).ifPresent(notes::add);
+    }
+    notes.forEach(System.err::println);
+    return findings.isComplete() && notes.isEmpty() && open.doubt().isEmpty()
         ? GraderCommand.EXIT_OK
         : GraderCommand.EXIT_PARTIALLY_GRADED;
+  }
+
+  /** Someone may have fixed a test, and forgotten to grade again. */
+  private Optional<String> findChangedTests(Assignment assignment, Grades grades)
+      throws IOException {
+    KitRecord used = grades.calculator().kit();
+    Plan plan = grades.plan();
+    KitRecord now =
+        machine()
+            .openKit(project())
+            .supplyingRaft(Assignments.raftBeside(assignment.planFile()))
+            .describe(plan, used.keyHash());
+    return Optional.of(
+            "note: the tests, the kit or the JDK have changed since the class was graded; to use them, run the grader again")
+        .filter(_ ->
+            !now.buildHash(plan, grades.testList()).equals(used.buildHash(plan, grades.testList())));
   }
 }

@@ -12,13 +12,12 @@ import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.course.reports.Exports;
 import labkit.course.reports.Visibility;
+import labkit.course.results.ClassResults;
 import labkit.events.Plurals;
-import labkit.grader.Assignment;
 import labkit.grader.GradingMachine;
 import labkit.grader.ResultsFolder;
 import labkit.grader.Signals;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
-import labkit.grader.grades.TestList;
 import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.MachineException;
 import org.apache.commons.lang3.exception.ExceptionUtils;
@@ -55,8 +54,10 @@ import picocli.CommandLine.Spec;
     subcommands = {
       PlanCommand.class,
       CheckCommand.class,
+      CollectCommand.class,
       RunCommand.class,
       DecideCommand.class,
+      PointsCommand.class,
       GradebookCommand.class,
       CalibrateCommand.class,
       SlurmCommand.class,
@@ -76,14 +77,13 @@ public final class GraderCommand {
   /** Runs are missing, or an I/O error occurred. Rerunning the command resumes grading. */
   static final int EXIT_INCOMPLETE = 3;
 
-  private static final String MAKE_GRADE_HINT =
-      "; to grade a class, run make grade SUBMISSIONS=FOLDER. Students run make grade in a handout, which make handout writes";
-
   static final String HELP_EXIT_OK = "0:success";
   static final String HELP_EXIT_USAGE =
       "2:invalid arguments, plan or stored file, or the sandbox does not work";
   static final String HELP_KEY =
       "The secret key for the hidden seeds, if it has been moved since grading.";
+  static final String HELP_ID_COLUMN =
+      "The column with the students' IDs, if it is not recognized.";
   static final String HELP_OUT =
       "The assignment's name, or its results folder, such as grading/marks.";
 
@@ -178,10 +178,7 @@ public final class GraderCommand {
 
   private static int handleUsageError(ParameterException e) {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
-    String hint = "; see " + command + " --help";
-    if (MakeVariables.invokedByMake()) {
-      hint = e instanceof MissingParameterException ? MAKE_GRADE_HINT : "";
-    }
+    String hint = MakeVariables.invokedByMake() ? "" : "; see " + command + " --help";
     System.err.println(MakeVariables.translateOptions(describeError(e)) + hint);
     return EXIT_USAGE;
   }
@@ -228,17 +225,8 @@ public final class GraderCommand {
     };
   }
 
-  /** Opens the results of an assignment, which the user may name in any way. */
-  static ResultsFolder openResults(String typed) throws IOException {
-    Assignment assignment = MakeVariables.assignments().findGraded(typed, null);
-    try {
-      assignment
-          .findPlanConflict()
-          .ifPresent(conflict -> System.err.println("note: " + conflict.message()));
-    } catch (UsageException _) {
-      // The commands that need a plan say what is wrong with it.
-    }
-    return assignment.results();
+  private static Path resultsFolder(String typed) throws IOException {
+    return MakeVariables.assignments().findGraded(typed, /* key= */ null).results().path();
   }
 
   @Command(name = "help", description = "Prints help for a command.")
@@ -262,8 +250,8 @@ public final class GraderCommand {
   @Command(
       name = "merge",
       description = {
-        "Recomputes all grades from the runs stored in OUT.",
-        "Run this after changing the points in OUT/plan.json. No tests are rerun."
+        "Recomputes all grades, tables and pages. No tests are rerun.",
+        "Run this after changing the plan's points, or after copying in someone else's results."
       },
       footer = "  build/grade merge grading/marks",
       exitCodeList = {
@@ -273,7 +261,8 @@ public final class GraderCommand {
         RunCommand.HELP_EXIT_INCOMPLETE
       })
   int merge(@Parameters(paramLabel = "OUT", description = HELP_OUT) String out) throws IOException {
-    return new ClassOutputs(openResults(out)).recomputeAll(TestList.read(project));
+    return OpenAssignment.call(
+        out, project, open -> new ClassOutputs(open.results()).recomputeAll(open.grades()));
   }
 
   @Command(
@@ -287,17 +276,19 @@ public final class GraderCommand {
       @Parameters(paramLabel = "OUT", description = HELP_OUT) String out,
       @Mixin VisibilityOption visibility)
       throws IOException {
-    ResultsFolder results = openResults(out);
     Visibility shown = visibility.get(format == Exports.Format.GRADESCOPE);
-    results
-        .locks()
-        .run(() -> {
+    return OpenAssignment.call(
+        out,
+        project,
+        open -> {
+          ResultsFolder results = open.results();
           new EditGuard(results).adoptEarlierFiles();
-          Exports.write(format, results.path(), shown).forEach(System.err::println);
+          ClassResults all = new ClassOutputs(results).refresh(open.grades());
+          Exports.write(format, all, shown).forEach(System.err::println);
+          ClassOutputs.printAuditWarnings(all, open.grades().testList());
+          System.err.println("the exports are in " + Exports.describeLocation(format, results.path()));
+          return EXIT_OK;
         });
-    new ClassOutputs(results).printAuditWarnings(TestList.read(project));
-    System.err.println("the exports are in " + Exports.describeLocation(format, results.path()));
-    return EXIT_OK;
   }
 
   @Command(
@@ -310,7 +301,7 @@ public final class GraderCommand {
       @Parameters(paramLabel = "OUT2", description = "The results folder to compare it with.")
           String other)
       throws IOException {
-    List<String> lines = Differences.between(openResults(one).path(), openResults(other).path());
+    List<String> lines = Differences.between(resultsFolder(one), resultsFolder(other));
     lines.forEach(System.out::println);
     System.out.println(
         lines.isEmpty() ? "no differences" : Plurals.of(lines.size(), "difference", "differences"));
@@ -329,12 +320,7 @@ public final class GraderCommand {
       @Parameters(paramLabel = "OUT", description = HELP_OUT) String out,
       @Option(names = "--key", paramLabel = "FILE", description = HELP_KEY) @Nullable Path key)
       throws IOException {
-    Assignment assignment = MakeVariables.assignments().findGraded(out, key);
-    int count =
-        assignment
-            .results()
-            .locks()
-            .call(() -> HiddenSeedReplays.open(project, assignment).reveal());
+    int count = OpenAssignment.call(out, key, project, open -> HiddenSeedReplays.of(open).reveal());
     System.out.printf(
         "revealed the seeds for %s; later uploads will get new ones%n",
         Plurals.of(count, "submission", "submissions"));

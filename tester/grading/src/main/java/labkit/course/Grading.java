@@ -3,6 +3,8 @@ package labkit.course;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import labkit.course.results.Grades;
 import labkit.engine.Pool;
 import labkit.engine.Pool.Job;
 import labkit.engine.Runner;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * command resumes it.
  *
  * <p>Other commands may grade the same class meanwhile. A row that one of them is working on is
- * left for later, and a result is stored only while it is current; see {@link RowAccess}.
+ * left for later, and one that has other code by now is skipped; see {@link RowAccess}.
  */
 final class Grading {
 
@@ -55,7 +58,7 @@ final class Grading {
   /** Submissions whose rows another command was working on. */
   private final Queue<SubmissionGrader> deferred = new ConcurrentLinkedQueue<>();
 
-  private final Map<SubmissionAudit, RowAccess> unaudited =
+  private final Map<SubmissionAudit, SubmissionGrader> unaudited =
       Collections.synchronizedMap(new LinkedHashMap<>());
   private final Queue<String> superseded = new ConcurrentLinkedQueue<>();
   private final AtomicLong nextCheckNanos = new AtomicLong(System.nanoTime());
@@ -119,8 +122,11 @@ final class Grading {
     }
     progress.clear();
     for (String id : superseded) { // as late as possible, since another command may finish them
-      SubmissionResult.tryRead(settings.resultsFolder().submissionFolder(id))
-          .ifPresent(summary::add);
+      if (Files.exists(settings.resultsFolder().submissionFolder(id))) {
+        update(id).ifPresent(summary::add);
+      } else {
+        summary.expect(-1);
+      }
     }
     String error = fatalError.get();
     if (error != null) {
@@ -167,6 +173,11 @@ final class Grading {
       row.tryClaim(); // for the runs
       unfinished.add(grader);
       pool.add(grader.runs(), _ -> finish(grader)); // finishes once all of its runs are done
+    } catch (IOException | UncheckedIOException e) {
+      if (row.isCurrent()) {
+        throw e;
+      }
+      reportSuperseded(row); // someone has deleted it
     } finally {
       row.release();
     }
@@ -200,28 +211,28 @@ final class Grading {
     unfinished.remove(grader);
     RowAccess row = grader.row();
     try {
-      grader.closeJournal();
-      Optional<Finished> finished =
-          row.callIfCurrent(() ->
-              new Finished(
-                  isOutOfTime ? grader.writeResultAfter(limit.orElseThrow()) : grader.writeResult(),
-                  grader.newAudit()));
-      if (finished.isEmpty()) {
+      grader.finish(limit.filter(_ -> isOutOfTime));
+      Optional<SubmissionResult> result = row.isCurrent() ? update(row.id()) : Optional.empty();
+      if (result.isEmpty()) {
         reportSuperseded(row);
         return;
       }
       progress.countFinished();
-      if (finished.get().audit().pendingTests().isEmpty()) {
-        report(finished.get().result());
+      SubmissionAudit audit = grader.newAudit();
+      if (audit.pendingTests().isEmpty()) {
+        report(result.get());
       } else {
-        unaudited.put(finished.get().audit(), row);
+        unaudited.put(audit, grader);
       }
     } finally {
       row.release();
     }
   }
 
-  private record Finished(SubmissionResult result, SubmissionAudit audit) {}
+  /** Stores a row's result under the newest plan, which another command may have brought in. */
+  private Optional<SubmissionResult> update(String id) throws IOException {
+    return settings.resultsFolder().locks().call(() -> Grades.latest(settings).update(id));
+  }
 
   private void reportSuperseded(RowAccess row) throws IOException {
     superseded.add(row.id());
@@ -229,7 +240,7 @@ final class Grading {
     progress.clear();
     settings
         .resultsFolder()
-        .announce(row.id() + ": skipped, because the upload or the plan has changed meanwhile");
+        .announce(row.id() + ": skipped, because its code has been replaced or deleted meanwhile");
   }
 
   private void report(SubmissionResult result) throws IOException {
@@ -242,21 +253,23 @@ final class Grading {
 
   private void runAudits() throws InterruptedException, IOException {
     progress.startPhase("audits", unaudited.size());
-    Map<SubmissionAudit, RowAccess> rows = new LinkedHashMap<>(unaudited);
+    Map<SubmissionAudit, SubmissionGrader> rows = new LinkedHashMap<>(unaudited);
     new AuditRounds(
             List.copyOf(rows.keySet()),
-            (audit, job) -> requireNonNull(rows.get(audit)).onCompiledCode(job, pool),
+            (audit, job) -> requireNonNull(rows.get(audit)).row().onCompiledCode(job, pool),
             audit -> finishAudit(audit, requireNonNull(rows.get(audit))))
         .run(pool, threads, List.of());
     if (!pool.isStopped()) {
-      for (RowAccess row : unaudited.values()) {
-        reportSuperseded(row);
+      for (SubmissionGrader grader : unaudited.values()) {
+        reportSuperseded(grader.row());
       }
     }
   }
 
-  private void finishAudit(SubmissionAudit audit, RowAccess row) throws IOException {
-    Optional<SubmissionResult> result = row.callIfCurrent(audit::writeResult);
+  private void finishAudit(SubmissionAudit audit, SubmissionGrader grader) throws IOException {
+    grader.finish(audit);
+    RowAccess row = grader.row();
+    Optional<SubmissionResult> result = row.isCurrent() ? update(row.id()) : Optional.empty();
     if (result.isPresent()) {
       unaudited.remove(audit);
       report(result.get());

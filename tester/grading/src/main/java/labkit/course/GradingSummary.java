@@ -14,7 +14,7 @@ final class GradingSummary {
   private int needingAttention; // rejected, not compiled or awaiting the instructor's review
   private boolean isAborted;
 
-  /** Adds to the total. The new submissions count as incomplete until their results are added. */
+  /** Changes the total. Any new submissions count as incomplete until their results are added. */
   synchronized void expect(int submissions) {
     total += submissions;
   }

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.course.results.ClassResults;
+import labkit.course.results.Grades;
 import labkit.grader.Assignment;
 import labkit.grader.ResultCalculator;
 import labkit.grader.ResultsFolder;
@@ -31,19 +31,23 @@ import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
 
 /** Builds commands that replay graded runs, whose seeds are derived from a secret key. */
-record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey key) {
+record HiddenSeedReplays(Assignment assignment, Grades grades, SeedKey key) {
 
   /** Throws unless the assignment has the key that it was graded with. */
-  static HiddenSeedReplays open(ProjectLayout project, Assignment assignment) throws IOException {
-    ResultCalculator stored =
-        ResultCalculator.forStoredRuns(assignment.results(), TestList.read(project));
+  static HiddenSeedReplays of(OpenAssignment open) throws IOException {
+    Assignment assignment = open.assignment();
+    Grades grades = open.grades().requireComputable();
     if (Files.notExists(assignment.keyFile())) {
       throw new UsageException(
           "the key %s is missing; restore it, or name it with --key"
               .formatted(assignment.keyFile()));
     }
     return new HiddenSeedReplays(
-        assignment, stored, assignment.openKey().withRounds(stored.rounds()));
+        assignment, grades, assignment.openKey().withRounds(grades.calculator().rounds()));
+  }
+
+  private ResultCalculator stored() {
+    return grades.calculator();
   }
 
   /**
@@ -62,12 +66,8 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
 
   /** Finds a submission's run on one of a test's seeds, which are numbered from 1. */
   GradedRun find(String submissionId, String test, int seedNumber) throws IOException {
-    ResultsFolder results = stored.resultsFolder();
-    Path folder = results.submissionFolder(submissionId);
-
     int seeds =
-        stored
-            .plan()
+        grades.plan()
             .test(test)
             .orElseThrow(() -> new UsageException("the plan has no test " + test))
             .seeds();
@@ -76,22 +76,22 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
           "the seed number for %s must be between 1 and %d, not %d"
               .formatted(test, seeds, seedNumber));
     }
-    Optional<IntakeFile> intake = IntakeFile.read(folder).filter(it -> !it.isPending());
-    if (intake.isEmpty() || stored.hasOutdatedGrade(submissionId)) {
+    IntakeFile intake = grades.undecided(submissionId).intake();
+    if (intake.isPending()) {
       throw new UsageException(
           "the upload or the plan has changed since %s was graded; finish grading first"
               .formatted(submissionId));
     }
-    String hash = intake.get().submissionHash();
-    return gradedRun(hash, test, seedNumber, stored.journal(submissionId, hash));
+    String hash = intake.submissionHash();
+    return gradedRun(hash, test, seedNumber, stored().journal(submissionId, hash));
   }
 
   private RaftImplementation countedRaft(String test, RunJournal journal) {
-    return stored.plan().parts().stream()
+    return grades.plan().parts().stream()
         .flatMap(part ->
             part.tests().stream()
                 .filter(planned -> planned.name().equals(test))
-                .map(planned -> stored.scorer().countedRaft(part, planned, journal)))
+                .map(planned -> stored().scorerFor("").countedRaft(part, planned, journal)))
         .findFirst()
         .orElse(RaftImplementation.OWN);
   }
@@ -100,7 +100,7 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
       String submissionHash, String test, int seedNumber, RunJournal journal) {
     RaftImplementation raft = countedRaft(test, journal);
     return new GradedRun(
-        key.forSubmission(submissionHash).seed(stored.plan().name(), test, seedNumber),
+        key.forSubmission(submissionHash).seed(grades.plan().name(), test, seedNumber),
         raft,
         journal.find(new RunKey(test, raft, seedNumber)).map(StoredRun::hashVariable).orElse(""));
   }
@@ -110,41 +110,37 @@ record HiddenSeedReplays(Assignment assignment, ResultCalculator stored, SeedKey
    * it with the folder's lock.
    */
   int reveal() throws IOException {
-    ResultsFolder results = stored.resultsFolder();
+    ResultsFolder results = grades.folder();
     for (String id : results.ids()) {
       results.requireSupportedRuns(id);
     }
     new EditGuard(results).checkReportsAnd(List.of());
     new ClassOutputs(results).hideFromGit(results.ids());
+    ClassResults all = grades.current();
     assignment.retireSeeds();
-    ClassResults all = ClassResults.read(results.path());
-    Set<String> withheld = stored.scorer().testList().withheldBy(stored.plan().adaptations());
+    Set<String> withheld = grades.testList().withheldBy(grades.plan().adaptations());
     for (SubmissionResult result : all.results()) {
       List<Replay> replays = new ArrayList<>(revealedReplays(all.folder(result), result));
       replays.addAll(publicReplays(all.folder(result), result));
       replays.removeIf(replay -> withheld.contains(replay.test()));
       new ReplaysFile(result.submissionHash(), replays).write(all.folder(result));
     }
-    new ClassOutputs(results)
-        .writeReports(stored.scorer().testList()); // adds the commands to the feedback pages
+    new ClassOutputs(results).writeReports(all, grades.testList()); // adds the commands to the feedback pages
     return all.results().size();
   }
 
   /** Leaves out the runs that a student could not repeat. */
   private List<Replay> revealedReplays(Path folder, SubmissionResult result) throws IOException {
-    if (result.isOutdated()) {
-      return List.of(); // the earlier plan may have had other seeds
-    }
-    RunJournal journal = stored.journal(result.id(), result.submissionHash());
+    RunJournal journal = stored().journal(result.id(), result.submissionHash());
     List<Replay> replays = new ArrayList<>();
     for (TestResult test : result.tests()) {
       Optional<String> variables =
           countedRaft(test.name(), journal) == RaftImplementation.GIVEN
-              ? kitRaftVariable(stored.plan(), folder)
+              ? kitRaftVariable(grades.plan(), folder)
               : Optional.of("");
       for (FailureGroup failure : test.failures()) {
         GradedRun run = gradedRun(result.submissionHash(), test.name(), failure.run(), journal);
-        TestList tests = stored.scorer().testList();
+        TestList tests = grades.testList();
         variables
             .map(it ->
                 tests

@@ -13,14 +13,16 @@ import labkit.TestName;
 import labkit.UsageException;
 import labkit.command.ShellWord;
 import labkit.course.HiddenSeedReplays.GradedRun;
+import labkit.course.results.Grades;
+import labkit.course.results.StoredGrades.Undecided;
 import labkit.engine.Runner;
 import labkit.events.Report.Role;
-import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.SandboxedReplay;
 import labkit.grader.SeedKey;
 import labkit.grader.compilation.KitClasses;
+import labkit.grader.compilation.StoredClasses;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.IntakeFile;
@@ -98,44 +100,70 @@ final class ReplayCommand extends GraderCommand.Subcommand {
 
   @Override
   public Integer call() throws IOException {
-    Assignment assignment = MakeVariables.assignments().findGraded(out, key);
-    ResultsFolder results = assignment.results();
-    results.requireCurrentTests("");
-    TestList tests = TestList.read(project());
+    // The lock is not held during the run, which can take minutes.
+    Subject subject = OpenAssignment.call(out, key, project(), this::find);
+    Grades grades = subject.grades();
+    GradedRun run = subject.run();
+    ResultsFolder results = grades.folder();
+    TestList tests = grades.testList();
+    Plan plan = grades.plan();
     Path folder = results.submissionFolder(id);
-    if (!results.ids().contains(id)) {
-      throw new UsageException("submission %s not found in %s".formatted(id, results.path()));
-    } else if (!tests.has(test)) {
-      throw new UsageException(
-          "there is no test %s; copy its name from %s".formatted(test, results.planFile()));
-    }
-    Plan plan = results.readPlan(tests);
-    Optional<IntakeFile> intake = IntakeFile.read(folder);
-    // With a key, --timeline asks for the graded run too.
-    boolean isGradedRun = !mode.isAudit && (!mode.usesPublicSeed || key != null);
-    GradedRun run =
-        isGradedRun
-            ? HiddenSeedReplays.open(project(), assignment).find(id, test, seedNumber)
-            : new GradedRun(seedNumber, compiledRaft(plan, tests, folder), "");
+    String code = subject.intake().submissionHash();
     if (mode.printsCommand) {
       System.out.println(makeCommand(tests, folder, run));
       return GraderCommand.EXIT_OK;
     }
-    if (intake.filter(IntakeFile::isPending).isPresent()) {
+    if (subject.intake().isPending()) {
       throw new UsageException(id + " has a new upload; finish grading first");
     } else if (!KitClasses.isCompiled(folder, run.raft(), tests.lab(test))) {
       throw notCompiled();
+    } else if (!new StoredClasses(folder).areFrom(code)) {
+      throw new UsageException(
+          "the classes in %s are not from the graded code; grade again to restore them".formatted(folder));
     }
     KitClasses kit = machine().openKit(project());
     RewrittenClassCache.ensureCached(); // a sandboxed worker cannot write it
     GradingSettings settings =
         new GradingSettings(plan, tests, kit, SeedKey.PUBLIC, plan.isolation(), results, machine());
-    List<String> lines = mode.isAudit ? audit(settings) : simulate(settings, run, isGradedRun);
-    if (!IntakeFile.read(folder).equals(intake)) {
+    Optional<Finding> finding = mode.isAudit ? Optional.of(audit(settings)) : Optional.empty();
+    List<String> lines = finding.isPresent() ? describe(finding.get()) : simulate(settings, run, isGradedRun());
+    if (!new StoredClasses(folder).areFrom(code)) {
       throw new UsageException(id + " was regraded during the replay; rerun the command");
     }
     lines.forEach(line -> System.out.println(PlainText.sanitizeLine(line, MAX_LINE_LENGTH)));
+    if (finding.filter(Finding::hasPassed).isPresent() && subject.hasFailedAudit()) {
+      grades.calculator().recordAudit(id, code, test, /* failure= */ "");
+      OpenAssignment.call(out, key, project(), OpenAssignment::showNewFacts);
+      System.out.println("that clears the audit's failure; grade again to finish any other checks");
+    }
     return GraderCommand.EXIT_OK;
+  }
+
+  /** The run to repeat, and the submission that it belongs to. */
+  private record Subject(Grades grades, IntakeFile intake, GradedRun run, boolean hasFailedAudit) {}
+
+  private Subject find(OpenAssignment open) throws IOException {
+    Grades grades = open.grades().requireComputable();
+    open.requireRow(id);
+    if (!grades.testList().has(test)) {
+      throw new UsageException(
+          "there is no test %s; copy its name from %s".formatted(test, open.results().planFile()));
+    }
+    Undecided earned = grades.undecided(id);
+    grades.update(id); // which restores its sources, if they have been mixed with others
+    GradedRun run =
+        isGradedRun()
+            ? HiddenSeedReplays.of(open).find(id, test, seedNumber)
+            : new GradedRun(
+                seedNumber,
+                compiledRaft(grades.plan(), grades.testList(), open.results().submissionFolder(id)),
+                "");
+    return new Subject(grades, earned.intake(), run, earned.result().audit().tests().contains(test));
+  }
+
+  /** With a key, --timeline asks for the graded run too. */
+  private boolean isGradedRun() {
+    return !mode.isAudit && (!mode.usesPublicSeed || key != null);
   }
 
   private RaftImplementation compiledRaft(Plan plan, TestList tests, Path folder) {
@@ -171,7 +199,7 @@ final class ReplayCommand extends GraderCommand.Subcommand {
         : make + " RAFT=" + ShellWord.quote(code.kitRaft().toString());
   }
 
-  private List<String> audit(GradingSettings settings) throws IOException {
+  private Finding audit(GradingSettings settings) throws IOException {
     Lab lab = settings.lab(test);
     Map<RaftImplementation, String> compiled = settings.classPaths(id);
     List<String> classPaths =
@@ -180,11 +208,14 @@ final class ReplayCommand extends GraderCommand.Subcommand {
       throw notCompiled();
     }
     try (Runner runner = settings.newRunner()) {
-      Finding finding = settings.auditor(runner).audit(lab, test, classPaths, seedNumber);
-      return finding.hasPassed()
-          ? List.of(test + " passed in separate processes")
-          : List.of(test + " failed in separate processes:", finding.failure());
+      return settings.auditor(runner).audit(lab, test, classPaths, seedNumber);
     }
+  }
+
+  private List<String> describe(Finding finding) {
+    return finding.hasPassed()
+        ? List.of(test + " passed in separate processes")
+        : List.of(test + " failed in separate processes:", finding.failure());
   }
 
   private List<String> simulate(GradingSettings settings, GradedRun run, boolean isSecret)

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import labkit.UsageException;
 import labkit.course.ClassImport.Imported;
+import labkit.course.ClassImport.Request;
 import labkit.course.PublicSeedSearch.SearchLimits;
 import labkit.course.reports.ClassReport;
+import labkit.course.results.ClassResults;
 import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
@@ -54,9 +56,14 @@ final class RunCommand extends GraderCommand.Subcommand {
       paramLabel = "ID",
       description = {
         "Grades only these submissions, separated by commas (make: ONLY).",
-        "All other grades stay as they are."
+        "Nobody else's tests are run."
       })
   private List<String> only = List.of();
+
+  @Option(
+      names = "--replace",
+      description = "Counts only this batch for the students in --only, and none of their other work.")
+  private boolean replacesEarlier;
 
   @Option(
       names = "--public-seeds",
@@ -97,23 +104,27 @@ final class RunCommand extends GraderCommand.Subcommand {
     if (replayBudgetSeconds != null && replayBudgetSeconds < 1) {
       throw new UsageException("--replay-budget must be at least 1, not " + replayBudgetSeconds);
     }
+    if (replacesEarlier && (only.isEmpty() || batch.source == null)) {
+      throw new UsageException("--replace needs both --submissions and --only");
+    }
     Optional<TimeLimit> limit =
         Optional.ofNullable(timeLimitSeconds)
             .map(seconds -> new TimeLimit(Duration.ofSeconds(seconds), machine()));
     Assignment assignment = batch.findAssignment();
     ResultsFolder results = assignment.results();
     GradingSettings requested = batch.options.createSettings(project(), assignment, machine());
-    Imported imported = batch.run(assignment, requested, only, !skipsReports);
+    Imported imported = batch.run(assignment, requested, new Request(only, replacesEarlier, !skipsReports));
     GradingSettings settings = imported.settings();
     List<Submission> chosen = imported.submissions();
     if (!imported.unfinished().isEmpty()) {
-      writeReports(settings); // in case this process is killed
+      writeReports(assignment, settings); // in case this process is killed
     }
     int jobs = batch.options.chooseParallelRuns(settings.plan(), settings.machine());
 
     Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs, limit);
+    ClassResults all;
     try {
-      writeReports(settings);
+      all = writeReports(assignment, settings);
     } catch (IOException | UncheckedIOException e) {
       // An error that stopped grading, such as a full disk, has been reported and is the cause.
       if (summary.filter(GradingSummary::isAborted).isEmpty()) {
@@ -124,24 +135,20 @@ final class RunCommand extends GraderCommand.Subcommand {
     if (summary.isEmpty()) {
       return GraderCommand.EXIT_INCOMPLETE;
     }
-    summary.get().expect(imported.outdated().size());
+    summary.get().expect(imported.unreadable());
     int status = summary.get().exitStatus();
     if (!summary.get().isAborted() && publicSeedCount > 0) {
       PublicSeedSearch.run(
           settings, chosen, new SearchLimits(publicSeedCount, replayBudgetSeconds, limit), jobs);
-      writeReports(settings);
+      all = writeReports(assignment, settings);
     }
     List<String> ids = chosen.stream().map(Submission::id).toList();
     new IdentityNotes(results).possibleDuplicates(ids).forEach(System.err::println);
     new ClassOutputs(results)
         .unknownIdNotes(settings.plan(), imported.batchIds())
         .forEach(System.err::println);
-    new ClassOutputs(results).printAuditWarnings(settings.testList());
-    if (!imported.outdated().isEmpty()) {
-      System.err.println(
-          "these students are not in this batch, and still need runs, so grade their batch again: "
-              + ClassImport.abbreviate(imported.outdated()));
-    }
+    ClassOutputs.printAuditWarnings(all, settings.testList());
+    all.missing().forEach(row -> System.err.println(row.id() + ": " + row.reason()));
     System.out.println(summary.get().totalsLine());
     System.out.println(
         "report: " + results.path().resolve(ClassReport.NAME).toAbsolutePath().normalize());
@@ -150,9 +157,19 @@ final class RunCommand extends GraderCommand.Subcommand {
         : status;
   }
 
-  private void writeReports(GradingSettings settings) throws IOException {
-    if (!skipsReports) {
-      new ClassOutputs(settings.resultsFolder()).writeReports(settings.testList());
+  /** Follows any edit to the plan since the command began, and returns the class's results. */
+  private ClassResults writeReports(Assignment assignment, GradingSettings settings)
+      throws IOException {
+    ResultsFolder results = assignment.results();
+    if (skipsReports) {
+      return ClassResults.read(results.path());
     }
+    return results
+        .locks()
+        .call(() -> {
+          ClassResults all = new AssignmentPlan(assignment, settings.testList()).openGrades().current();
+          new ClassOutputs(results).writeReports(all, settings.testList());
+          return all;
+        });
   }
 }

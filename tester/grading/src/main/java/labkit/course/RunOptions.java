@@ -97,7 +97,7 @@ final class RunOptions {
     TestList testList = TestList.read(project);
     Plan plan = readOrCreatePlan(chosen, testList);
     Isolation resolvedIsolation = isolation(plan);
-    EarlierGrading.requireSameAssignment(chosen, plan, testList);
+    new AssignmentPlan(chosen, testList).requireSameAssignment(plan);
     SeedKey key = chosen.openKey();
     KitClasses kit =
         machine.openKit(project).supplyingRaft(Assignments.raftBeside(chosen.planFile()));
@@ -130,6 +130,7 @@ final class RunOptions {
     if (Files.notExists(file)) {
       createDefaultPlan(chosen, testList);
     }
+    new AssignmentPlan(chosen, testList).adoptEditedCopy();
     Plan plan = PlanReview.read(file, testList, System.err::println);
     if (MakeVariables.invokedByMake()) {
       MakeVariables.assignments().registerSecrets(file);
@@ -153,16 +154,5 @@ final class RunOptions {
       PlanFile.write(file, DefaultPlan.of(testList, List.of("3", "4")));
       System.err.println("created the default plan in " + file);
     }
-  }
-
-  GradingSettings withPlanAndKey(Plan plan, SeedKey key, GradingSettings settings) {
-    return new GradingSettings(
-        plan,
-        settings.testList(),
-        settings.kit(),
-        key,
-        isolation(plan),
-        settings.resultsFolder(),
-        settings.machine());
   }
 }

@@ -12,11 +12,14 @@ import labkit.Resources;
 import labkit.UsageException;
 import labkit.command.ShellWord;
 import labkit.course.ClassImport.Imported;
+import labkit.course.ClassImport.Request;
+import labkit.course.results.Grades;
 import labkit.grader.Assignment;
 import labkit.grader.GradingSettings;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.Plan.AuditMode;
+import labkit.grader.submissions.Submission;
 import labkit.sandbox.Isolation;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -85,19 +88,19 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     }
     Assignment assignment = batch.findAssignment();
     ResultsFolder results = assignment.results();
+    SharedLocks.require(results.path());
     for (String script : SCRIPTS) {
-      new GraderFiles(results.path())
-          .requireUnedited(results.path().resolve(FOLDER).resolve(script));
+      new GraderFiles(results.path()).requireUnedited(results.path().resolve(FOLDER).resolve(script));
     }
     GradingSettings requested = batch.options.readSettings(project(), assignment, machine());
-    Imported imported = batch.run(assignment, requested, List.of(), /* writesReports= */ true);
+    Imported imported = batch.run(assignment, requested, new Request(List.of(), /* replacesEarlier= */ false, /* writesReports= */ true));
     GradingSettings settings = imported.settings();
     Path script =
         queued == null ? write(results.path(), variables(assignment, settings.isolation())) : null;
-    new ClassOutputs(results)
-        .writeReports(settings.testList()); // the job that merges the results may be lost too
+    // The job that merges the results may be lost too.
+    results.locks().run(() -> new ClassOutputs(results).writeReports(Grades.latest(settings).current(), settings.testList()));
     if (script == null) {
-      String ids = asLines(queued == Selection.ALL ? imported.batchIds() : imported.unfinished());
+      String ids = asLines(queued == Selection.ALL ? imported.submissions().stream().map(Submission::id).toList() : imported.unfinished());
       new GraderFiles(results.path()).write(results.path().resolve(FOLDER).resolve("queued"), ids);
       return GraderCommand.EXIT_OK;
     }
@@ -112,7 +115,7 @@ final class SlurmCommand extends GraderCommand.Subcommand {
   private Map<String, Object> variables(Assignment assignment, Isolation isolation) {
     return Map.of(
         "KIT", project().root().toAbsolutePath(),
-        "SUBMISSIONS", batch.source.toAbsolutePath(),
+        "SUBMISSIONS", batch.source == null ? "" : batch.source.toAbsolutePath(),
         "PLAN", assignment.planFile().toAbsolutePath(),
         "KEY", assignment.keyFile().toAbsolutePath(),
         "ISOLATION", isolation,

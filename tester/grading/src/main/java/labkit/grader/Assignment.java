@@ -5,10 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import labkit.UsageException;
 import labkit.grader.grades.AssignmentFile;
-import labkit.grader.grades.Plan;
-import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.SeedRounds;
 import labkit.grader.grades.SubmissionResult;
 
@@ -28,7 +27,8 @@ public record Assignment(Path planFile, Path keyFile, ResultsFolder results) {
       }
     }
     SeedKey key = SeedKey.readOrCreate(keyFile);
-    if (results.keyHash().filter(hash -> !hash.equals(key.hash())).isPresent()) {
+    Set<String> used = results.keyHashes();
+    if (!used.isEmpty() && !used.contains(key.hash())) {
       throw new UsageException(
           "%s was graded with a different key than %s; restore the original, or name it with --key"
               .formatted(results.path(), keyFile));
@@ -37,7 +37,7 @@ public record Assignment(Path planFile, Path keyFile, ResultsFolder results) {
   }
 
   private void requireNoGrades(ResultsFolder folder) throws IOException {
-    if (folder.keyHash().isPresent()) {
+    if (!folder.keyHashes().isEmpty()) {
       throw new UsageException(
           "the key %s is missing, and %s was graded with it; restore it, or name it with --key. If it is lost, copy the plan to grading/NAME/plan.json and grade every batch again with --plan NAME, then repeat your decisions"
               .formatted(keyFile, folder.path()));
@@ -99,35 +99,8 @@ public record Assignment(Path planFile, Path keyFile, ResultsFolder results) {
     stored.withRounds(rounds).write(results.path());
   }
 
-  /**
-   * Says what to do if the plan and the grader's copy of it differ, since nothing tells which one
-   * the grades should follow. A plan with another name has moved on to the next assignment.
-   *
-   * @throws UsageException if either is not a valid plan
-   */
-  public Optional<PlanConflict> findPlanConflict() throws IOException {
-    if (Files.notExists(planFile)) {
-      return Optional.empty();
-    }
-    Plan plan = PlanFile.readUnchecked(planFile);
-    Plan copy = PlanFile.readUnchecked(results.planFile());
-    if (plan.equals(copy) || !plan.name().equals(copy.name())) {
-      return Optional.empty();
-    }
-    boolean hasSameTests = plan.writtenFor().isSameAs(copy.writtenFor());
-    String message =
-        hasSameTests
-            ? "%s differs from the grader's copy, %s; copy the one that should count over the other, and grade again"
-                .formatted(planFile, results.planFile())
-            : "%s is for %s, but the grades in %s come from %s; check that these are the right results"
-                .formatted(planFile, plan.writtenFor(), results.path(), copy.writtenFor());
-    return Optional.of(new PlanConflict(message, hasSameTests));
+  /** Identifies the key, unless its file is missing. */
+  public Optional<String> findKeyHash() throws IOException {
+    return Files.isReadable(keyFile) ? Optional.of(SeedKey.read(keyFile).hash()) : Optional.empty();
   }
-
-  /**
-   * A difference between the plan and the grader's copy of it.
-   *
-   * @param isResolvable false if the plan is for other tests, and so cannot apply to these results
-   */
-  public record PlanConflict(String message, boolean isResolvable) {}
 }

@@ -203,9 +203,11 @@ public record Assignments(Path workingFolder) {
     ResultsFolder results =
         ResultsFolder.open(isPlan ? otherResults(plan).orElse(resultsOf(plan)).path() : path);
     Path planFile =
-        AssignmentFile.read(results.path())
-            .planFile(results.path())
-            .orElse(isPlan ? plan : results.path().resolveSibling(PlanFile.NAME));
+        isPlan
+            ? plan
+            : AssignmentFile.read(results.path())
+                .planFile(results.path())
+                .orElse(results.path().resolveSibling(PlanFile.NAME));
     return new Assignment(planFile, key != null ? key : recordedKey(planFile, results), results);
   }
 

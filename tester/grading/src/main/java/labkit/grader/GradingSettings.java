@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import labkit.Lab;
 import labkit.engine.Pool;
 import labkit.engine.Runner;
 import labkit.grader.compilation.KitClasses;
+import labkit.grader.grades.KitRecord;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Scorer;
@@ -69,18 +71,23 @@ public record GradingSettings(
     return new Scorer(subset, testList, kit.hash(), seedKey.hash(), KitVersion.number());
   }
 
-  public ResultCalculator calculator() {
-    return new ResultCalculator(scorer(), seedKey.rounds(), resultsFolder);
+  /** For a class. */
+  public ResultCalculator calculator() throws IOException {
+    KitRecord record = kit.describe(plan, seedKey.hash());
+    return new ResultCalculator(plan, testList, record, seedKey.rounds(), resultsFolder);
   }
 
   public GradingSettings withResults(ResultsFolder other) {
     return new GradingSettings(plan, testList, kit, seedKey, rules, other, machine);
   }
 
+  public GradingSettings withKey(SeedKey key) {
+    return new GradingSettings(plan, testList, kit, key, rules, resultsFolder, machine);
+  }
+
   /** The settings with the seeds that one submission gets. */
   GradingSettings forSubmission(String submissionHash) {
-    SeedKey key = seedKey.forSubmission(submissionHash);
-    return new GradingSettings(plan, testList, kit, key, rules, resultsFolder, machine);
+    return withKey(seedKey.forSubmission(submissionHash));
   }
 
   public GradingSettings within(Optional<TimeLimit> limit) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.io.function.IOSupplier;
+import org.apache.commons.lang3.ObjectUtils;
 
 /**
  * An exclusive lock on a file, across threads, processes and machines. The operating system
@@ -20,8 +21,11 @@ import org.apache.commons.io.function.IOSupplier;
  * it.
  */
 final class ProcessLock implements Closeable {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
-  private static final int POLLS_BEFORE_NOTICE = 200;
+  /** Each pause is this much longer than the last, so that many waiters do not swamp a file server. */
+  private static final Duration PAUSE_STEP = Duration.ofMillis(5);
+
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+  private static final int POLLS_BEFORE_NOTICE = 30;
 
   /** Closing any channel to a file releases the process's lock on it, so we never open a second. */
   private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
@@ -81,7 +85,7 @@ final class ProcessLock implements Closeable {
         System.err.println(notice);
       }
       try {
-        Thread.sleep(POLL_INTERVAL);
+        Thread.sleep(ObjectUtils.min(PAUSE_STEP.multipliedBy(polls), MAX_PAUSE));
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         throw new InterruptedIOException("interrupted while " + notice);

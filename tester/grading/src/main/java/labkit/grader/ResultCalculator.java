@@ -2,148 +2,145 @@ package labkit.grader;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import labkit.grader.grades.AboutFile;
-import labkit.grader.grades.AssignmentFile;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import labkit.grader.grades.AuditFile;
+import labkit.grader.grades.AuditRecord;
 import labkit.grader.grades.Audits;
-import labkit.grader.grades.DecisionFile;
+import labkit.grader.grades.BuildRecord;
 import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.KitRecord;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.Scorer;
 import labkit.grader.grades.SeedRounds;
+import labkit.grader.grades.ShortHash;
+import labkit.grader.grades.StopRecord;
+import labkit.grader.grades.StoredRun.GradingIdentity;
+import labkit.grader.grades.StoredRun.RunKey;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Computes results from nothing but the files in the results folder: each submission's intake (the
- * outcome of compiling it), its journal of runs, its audit (reruns in separate processes, which
- * check that its servers share no memory), and any decision by the instructor.
+ * Computes what the tests give a submission, from nothing but a plan and the facts in its row: how
+ * it compiled, its journal of runs, and its audit (reruns in separate processes, which check that
+ * its servers share no memory). It also decides which of those facts are still valid.
  */
-public record ResultCalculator(Scorer scorer, SeedRounds rounds, ResultsFolder resultsFolder)
-    implements StoredGrades {
+public record ResultCalculator(
+    Plan plan, TestList testList, KitRecord kit, SeedRounds rounds, ResultsFolder resultsFolder) {
 
-  /** For a folder's own plan. Throws unless its runs were made with this kit's tests. */
-  public static ResultCalculator forStoredRuns(ResultsFolder folder, TestList testList)
-      throws IOException {
-    folder.requireCurrentTests("");
-    ResultsFolder.Metadata stored = folder.readMetadata();
-    Plan plan = folder.readPlan(testList);
-    return new ResultCalculator(
-        new Scorer(plan, testList, stored.kitHash(), stored.keyHash(), stored.kitVersion()),
-        AssignmentFile.read(folder.path()).rounds(),
-        folder);
+  private static final String NOT_STARTED = "this upload has not been graded yet";
+
+  // ---- Compiling
+
+  /** A hash of everything that compiling and verifying this code depends on. */
+  String buildInputs(String id, String submissionHash) {
+    return ShortHash.of(submissionHash + kit.buildHash(plan, testList) + plan.allowedCode(id));
   }
 
-  @Override
-  public Plan plan() {
-    return scorer.plan();
+  public Optional<BuildRecord> findBuild(String id, String submissionHash) throws IOException {
+    return BuildRecord.find(row(id), buildInputs(id, submissionHash));
   }
 
-  @Override
-  public SubmissionResult earned(IntakeFile intake) throws IOException {
-    return audits(intake).apply().forReviewIfUndecided(plan());
+  /** Adds the outcome of compiling to the intake of an upload that has been read. */
+  public static IntakeFile afterBuild(IntakeFile read, Optional<BuildRecord> build) {
+    return build
+        .map(it -> read.with(it.status(), it.why()))
+        .orElseGet(() -> read.isPending() ? read.with(read.status(), List.of(NOT_STARTED)) : read);
   }
 
-  public SubmissionResult compute(IntakeFile intake) throws IOException {
-    return DecisionFile.apply(resultsFolder.submissionFolder(intake.id()), intake, earned(intake));
-  }
-
-  Audits audits(IntakeFile intake) throws IOException {
-    Path folder = resultsFolder.submissionFolder(intake.id());
-    return Audits.read(folder, scorer.plan(), scorer.testList(), scoreWithoutAudit(intake));
-  }
-
-  private SubmissionResult scoreWithoutAudit(IntakeFile intake) throws IOException {
-    RunJournal runs =
-        intake.isRunnable() ? journal(intake.id(), intake.submissionHash()) : new RunJournal();
-    return scorerFor(intake.submissionHash()).score(intake, runs);
-  }
+  // ---- Runs
 
   /** The scorer for the round of seeds that a submission gets. */
-  Scorer scorerFor(String submissionHash) {
-    String keyHash = SeedRounds.keyHashOf(scorer.keyHash(), rounds.roundOf(submissionHash));
-    return new Scorer(
-        scorer.plan(), scorer.testList(), scorer.kitHash(), keyHash, scorer.kitVersion());
+  public Scorer scorerFor(String submissionHash) {
+    String keyHash = SeedRounds.keyHashOf(kit.keyHash(), rounds.roundOf(submissionHash));
+    return new Scorer(plan, testList, kit.kitHash(), keyHash, kit.version());
   }
 
-  /**
-   * Reads the runs that count: those with the same files, run settings, kit and seed key (the
-   * secret from which the seeds are derived).
-   */
+  /** The identity that each of a submission's runs must have in order to count. Thread-safe. */
+  public Function<RunKey, GradingIdentity> identities(String submissionHash) {
+    GradingIdentity shared = scorerFor(submissionHash).gradingIdentity(submissionHash);
+    Map<RunKey, GradingIdentity> byTest = new ConcurrentHashMap<>();
+    return run ->
+        byTest.computeIfAbsent(
+            new RunKey(run.test(), run.raft(), /* seedNumber= */ 1),
+            key ->
+                new GradingIdentity(
+                    submissionHash,
+                    shared.plan(),
+                    kit.hashOf(key.test(), key.raft(), plan, testList),
+                    shared.key()));
+  }
+
+  /** Reads the runs that count. */
   public RunJournal journal(String id, String submissionHash) throws IOException {
+    Function<RunKey, GradingIdentity> identities = identities(submissionHash);
     return RunJournal.read(
-        resultsFolder.submissionFolder(id),
-        scorerFor(submissionHash).gradingIdentity(submissionHash),
-        scorer.plan().isolation());
+        row(id),
+        run ->
+            testList.has(run.key().test())
+                && run.identity().equals(identities.apply(run.key()))
+                && run.isolation().isAtLeast(plan.isolation()));
   }
 
-  /**
-   * Flags any of these grades that were computed with a different plan. Those grades remain in
-   * effect until the runs for the current plan have finished.
-   */
-  @Override
-  public void adoptPlan(Collection<String> ids) throws IOException {
-    for (String id : ids) {
-      if (hasOutdatedGrade(id)) {
-        resultsFolder.store(storedGrade(id).orElseThrow().asOutdated());
-      }
-    }
-  }
+  // ---- The result
 
   /**
-   * Writes a result. If runs are missing because the plan has changed or the journal is corrupt,
-   * any existing grade for the same files, kit and seed key is kept instead.
+   * What the tests and the audit give a submission.
    *
-   * @return messages about corrupt journal lines, if the result is incomplete
+   * @param problems about runs that could not be read
    */
-  @Override
-  public List<String> write(SubmissionResult result) throws IOException {
-    String id = result.id();
-    recordWaivedTests(id);
-    if (result.status() != Status.INCOMPLETE) {
-      resultsFolder.store(result);
-      return List.of();
-    }
-    List<String> problems = new ArrayList<>(journal(id, result.submissionHash()).corruptLines());
-    Optional<SubmissionResult> grade =
-        storedGrade(id).filter(before -> hasSameInputs(before, result) && !before.isDecided());
-    if (grade.isPresent() && !problems.isEmpty()) {
-      problems.add("keeping the previous grade; regrade this submission to repeat the lost runs");
-    } else if (grade.isEmpty() || !grade.get().isOutdated()) {
-      resultsFolder.store(result);
-    }
-    return problems;
+  public record Earned(SubmissionResult result, Audits audits, List<String> problems) {}
+
+  public Earned earned(IntakeFile intake) throws IOException {
+    String hash = intake.submissionHash();
+    RunJournal runs = intake.isRunnable() ? journal(intake.id(), hash) : new RunJournal();
+    Optional<StopRecord> stop = StopRecord.find(row(intake.id()), hash);
+    SubmissionResult scored =
+        stop.filter(StopRecord::isOwnFault).isPresent()
+            ? scorerFor(hash).scoreSoFar(intake, runs)
+            : scorerFor(hash).score(intake, runs);
+    Audits audits = new Audits(plan, testList, scored, readAudit(scored));
+    SubmissionResult result =
+        audits
+            .apply()
+            .forReviewIfUndecided(plan)
+            .postponedBecause(stop.map(StopRecord::reason).orElse(null));
+    return new Earned(
+        result, audits, result.status() == Status.INCOMPLETE ? runs.corruptLines() : List.of());
   }
 
-  public boolean hasOutdatedGrade(String id) throws IOException {
-    return storedGrade(id).filter(it -> !it.plan().hash().equals(scorer.plan().hash())).isPresent();
+  // ---- The audit
+
+  private AuditFile readAudit(SubmissionResult result) throws IOException {
+    return AuditRecord.combine(
+        AuditFile.empty(result, plan),
+        AuditRecord.readAll(row(result.id())).stream()
+            .filter(it -> testList.has(it.test()) && it.isolation().isAtLeast(plan.isolation()))
+            .filter(it -> it.inputs().equals(auditInputs(result.submissionHash(), it.test())))
+            .toList());
   }
 
-  /** The stored result; empty unless it is readable and has the status GRADED. */
-  private Optional<SubmissionResult> storedGrade(String id) throws IOException {
-    return SubmissionResult.tryRead(resultsFolder.submissionFolder(id))
-        .filter(before -> before.status() == Status.GRADED);
+  /** See {@link AuditRecord} for the meaning of {@code failure}. */
+  public void recordAudit(String id, String submissionHash, String test, @Nullable String failure)
+      throws IOException {
+    new AuditRecord(test, auditInputs(submissionHash, test), plan.isolation(), failure)
+        .addTo(row(id));
   }
 
-  private static boolean hasSameInputs(SubmissionResult one, SubmissionResult other) {
-    return one.submissionHash().equals(other.submissionHash())
-        && one.kitHash().equals(other.kitHash())
-        && one.keyHash().equals(other.keyHash());
+  private String auditInputs(String submissionHash, String test) {
+    ShortHash hash = new ShortHash().add(submissionHash).add(plan.runSettingsHash());
+    plan.rafts(testList.lab(test))
+        .forEach(raft -> hash.add(raft + kit.hashOf(test, raft, plan, testList)));
+    return hash.toString();
   }
 
-  /** Records in about.json the tests that the plan waives for this submission. */
-  private void recordWaivedTests(String id) throws IOException {
-    Path folder = resultsFolder.submissionFolder(id);
-    Optional<AboutFile> before = AboutFile.read(folder);
-    Optional<AboutFile> updated =
-        before.map(about -> about.withWaivedTests(scorer.plan().waivedTests(id)));
-    if (!updated.equals(before)) {
-      updated.orElseThrow().write(folder);
-    }
+  private Path row(String id) {
+    return resultsFolder.submissionFolder(id);
   }
 }

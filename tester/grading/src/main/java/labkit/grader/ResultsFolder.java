@@ -6,10 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import labkit.KitVersion;
 import labkit.UsageException;
 import labkit.files.FileTree;
@@ -17,40 +20,40 @@ import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.AssignmentFile;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.DecisionFile;
+import labkit.grader.grades.Facts;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile;
+import labkit.grader.grades.KitRecord;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RunJournal;
-import labkit.grader.grades.SeedRounds;
-import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestVersion;
-import labkit.sandbox.Isolation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The grader's output folder, called OUT in messages and comments. It holds everything needed to
- * resume grading or recompute grades, including one subfolder per submission id.
+ * The grader's output folder, called OUT in messages and comments. It has one subfolder, or <i>row</i>,
+ * per submission, and holds all the {@link Facts} that it takes to compute grades or resume grading.
  */
 public record ResultsFolder(Path path) {
 
   private static final String METADATA = "grading.json";
   private static final String LOG = "grading.log";
 
-  /** In a row's folder: a hash of everything that its {@link IntakeFile} depends on. */
-  public static final String INPUTS = "inputs.txt";
+  /** Marks a row that a kit before 2.1.0 had yet to compile. */
+  private static final String EARLIER_INPUTS = "inputs.txt";
 
   /** In a row's folder: its result in the formats of other programs. */
   public static final String EXPORTS = "exports";
 
   /**
-   * The hashes of the kit and of the seed key (the secret behind the seeds) that produced the runs.
+   * The kit and the seed key (the secret behind the seeds) that graded last. Every kit understands
+   * this file, unlike a {@link KitRecord}.
    *
    * @param kitVersion null if that kit did not record its version
    * @param jdk the version of the JDK that graded last; null if that kit did not record it
@@ -112,8 +115,7 @@ public record ResultsFolder(Path path) {
 
   /** Throws if a submission's journal of runs has a field or value that this kit does not know. */
   public void requireSupportedRuns(String id) throws IOException {
-    // An empty identity matches no run, so every line is parsed and none is kept.
-    RunJournal.read(submissionFolder(id), new GradingIdentity("", "", "", ""), Isolation.NONE);
+    RunJournal.read(submissionFolder(id), _ -> false);
   }
 
   /**
@@ -133,7 +135,7 @@ public record ResultsFolder(Path path) {
   }
 
   /** Throws if a row comes from other tests, as it may if it was copied from another machine. */
-  void requireRowsFrom(TestVersion version) throws IOException {
+  public void requireRowsFrom(TestVersion version) throws IOException {
     for (Path row : subfolders(path)) {
       TestVersion other =
           SubmissionResult.tryRead(row).map(SubmissionResult::testVersion).orElse(version);
@@ -143,6 +145,10 @@ public record ResultsFolder(Path path) {
                 .formatted(row, other, version, path));
       }
     }
+  }
+
+  public boolean isReadOnly() {
+    return Files.exists(path) && !Files.isWritable(path);
   }
 
   public ResultsLocks locks() {
@@ -163,30 +169,26 @@ public record ResultsFolder(Path path) {
     return results;
   }
 
-  /** Identifies the key that the rows were graded with; empty if there are none. */
-  Optional<String> keyHash() throws IOException {
-    Optional<String> recorded = tryReadMetadata().map(Metadata::keyHash);
-    if (recorded.isPresent()) {
-      return hasRows() ? recorded : Optional.empty();
+  /** Identifies the keys that the rows were graded with; empty if there are no rows. */
+  Set<String> keyHashes() throws IOException {
+    Set<String> hashes = new HashSet<>();
+    if (hasRows()) {
+      KitRecord.readAll(path).forEach(kit -> hashes.add(kit.keyHash()));
+      tryReadMetadata().ifPresent(metadata -> hashes.add(metadata.keyHash()));
     }
-    return storedResults().stream().map(it -> SeedRounds.withoutRound(it.keyHash())).findFirst();
+    return hashes;
   }
 
   public boolean isInitialized() {
     return Files.exists(path.resolve(METADATA));
   }
 
-  public void initialize(Plan plan, Metadata metadata) throws IOException {
+  public void storePlan(Plan plan) throws IOException {
     new GraderFiles(path).write(planFile(), PlanFile.format(plan));
-    writeMetadata(metadata);
   }
 
   public void writeMetadata(Metadata metadata) throws IOException {
     JsonFile.writeCompact(path.resolve(METADATA), metadata);
-    GraderFiles files = new GraderFiles(path);
-    if (!files.hasChecksums()) { // or the folder would look like an earlier kit's
-      files.record(path.resolve(METADATA));
-    }
   }
 
   public Path planFile() {
@@ -209,7 +211,7 @@ public record ResultsFolder(Path path) {
   }
 
   /** Also deletes the exports of an earlier result, which would be mistaken for this one's. */
-  void store(SubmissionResult result) throws IOException {
+  public void store(SubmissionResult result) throws IOException {
     Path folder = submissionFolder(result.id());
     Optional<SubmissionResult> before = SubmissionResult.tryRead(folder);
     if (before.filter(it -> it.withoutCost().equals(result.withoutCost())).isEmpty()
@@ -226,9 +228,9 @@ public record ResultsFolder(Path path) {
   /** The ids of all submissions that the grader has been given, sorted. */
   public List<String> ids() throws IOException {
     return subfolders(path).stream()
-        // A row has no intake while it is compiled, and earlier kits recorded no inputs.
         .filter(folder ->
-            Files.exists(folder.resolve(IntakeFile.NAME)) || Files.exists(folder.resolve(INPUTS)))
+            Stream.of(Facts.FOLDER, IntakeFile.NAME, EARLIER_INPUTS)
+                .anyMatch(name -> Files.exists(folder.resolve(name))))
         .map(folder -> folder.getFileName().toString())
         .toList();
   }
@@ -237,7 +239,7 @@ public record ResultsFolder(Path path) {
   public Map<String, Path> rowFolders() throws IOException {
     Map<String, Path> rows = new TreeMap<>();
     subfolders(path).forEach(folder -> rows.put(folder.getFileName().toString(), folder));
-    rows.keySet().removeIf(id -> id.startsWith("."));
+    rows.keySet().removeIf(id -> id.startsWith(".") || id.equals(Facts.FOLDER));
     return rows;
   }
 

@@ -8,12 +8,13 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import labkit.files.FileTree;
+import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.function.IORunnable;
 import org.apache.commons.io.function.IOSupplier;
 
 /**
- * Lets commands share a results folder. The <i>folder's lock</i> is held briefly, to read or change
- * what the tables show: the plan, the roster, which upload each row has, and its result. A <i>row's
+ * Lets commands share a results folder. The <i>folder's lock</i> is held briefly, to add facts that depend on
+ * others, or to write the files that are derived from them. A <i>row's
  * lock</i> is held while that student's code is compiled or run.
  *
  * <p>Lock order: a row's lock, then the folder's. Nobody waits for a row while holding a lock.
@@ -28,8 +29,7 @@ public record ResultsLocks(Path results) {
 
   /** Holds the folder's lock during an action, which may take it again. Creates the folder. */
   public <T> T call(IOSupplier<T> action) throws IOException {
-    boolean isReadOnly = Files.exists(results) && !Files.isWritable(results);
-    if (isReadOnly || !HELD.get().add(results)) {
+    if (new ResultsFolder(results).isReadOnly() || !HELD.get().add(results)) {
       return action.get();
     }
     String notice = "waiting for another command to finish updating " + results;
@@ -49,6 +49,12 @@ public record ResultsLocks(Path results) {
 
   public boolean haveBeenUsed() {
     return Files.exists(results.resolve(FOLDER));
+  }
+
+  public boolean isInUse(String id) throws IOException {
+    Optional<Closeable> lock = tryLockRow(id);
+    IOUtils.close(lock.orElse(null));
+    return lock.isEmpty();
   }
 
   /** Empty if another command is working on this row. */

@@ -2,97 +2,46 @@ package labkit.grader;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import labkit.KitJar;
-import labkit.Lab;
 import labkit.engine.Pool;
 import labkit.engine.Pool.Job;
-import labkit.grader.grades.JsonFile;
-import labkit.grader.grades.Plan;
-import labkit.grader.grades.PlanFile;
-import labkit.grader.grades.ShortHash;
+import labkit.grader.grades.IntakeFile;
 import labkit.grader.submissions.Submission;
 import org.apache.commons.io.function.IORunnable;
-import org.apache.commons.io.function.IOSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One command's access to one student's row. The command's work is <i>current</i> until a later
- * command gives the row another upload, or the folder another plan; from then on, nothing that it
- * finds may be stored. See {@link ResultsLocks}. Thread-safe.
+ * One command's use of the sources and classes in one student's row, which has room for only one
+ * version of their code. See {@link ResultsLocks}. Thread-safe.
  */
 public final class RowAccess {
-  private final GradingSettings settings;
-  private final Submission submission;
+
+  private final SubmissionBuild build;
+  private final String submissionHash;
   private final ResultsLocks locks;
-  private final Path inputsFile;
-  private final String inputs;
 
   // Guarded by this.
   private @Nullable Closeable rowLock;
   private int claims;
 
-  public RowAccess(GradingSettings settings, Submission submission) throws IOException {
-    this.settings = settings;
-    this.submission = submission;
+  public RowAccess(GradingSettings settings, Submission submission) {
+    build = new SubmissionBuild(settings, submission);
+    submissionHash = submission.hash();
     locks = settings.resultsFolder().locks();
-    inputsFile = settings.resultsFolder().submissionFolder(id()).resolve(ResultsFolder.INPUTS);
-    inputs = hashInputs() + "\n";
   }
 
   public String id() {
-    return submission.id();
+    return build.submission().id();
   }
 
-  // ---- Which upload the row has
-
-  private String hashInputs() throws IOException {
-    ShortHash hash = new ShortHash().add(Files.readAllBytes(KitJar.HOME.buildFile("allowed")));
-    List<Object> parts =
-        List.of(
-            submission.hash(),
-            submission.uploadHash(),
-            submission.name(),
-            submission.refusals(),
-            submission.notes(),
-            settings.plan().allowedCode(id()),
-            settings.kit().hash(),
-            settings.labs().stream().map(Lab::name).sorted().toList(),
-            settings.rafts().stream().sorted().toList());
-    parts.forEach(part -> hash.add(part.toString()));
-    return hash.toString();
-  }
-
-  /** Whether the row has this upload, with the same settings for compiling it. */
-  public boolean isRecorded() throws IOException {
-    return Files.exists(inputsFile) && inputs.equals(Files.readString(inputsFile));
-  }
-
-  /** Makes this the row's upload. Call it with the folder's lock. */
-  public void record() throws IOException {
-    JsonFile.writeText(inputsFile, inputs);
-  }
-
-  /** The answer may be out of date at once, unless the caller holds the folder's lock. */
+  /** False if the row has been deleted or has other code by now, so that this work is of no use. */
   public boolean isCurrent() throws IOException {
-    Path planFile = settings.resultsFolder().planFile();
-    return (Files.notExists(inputsFile) || isRecorded())
-        && PlanFile.tryRead(planFile, settings.testList()).map(this::gradesAlike).orElse(true);
+    return IntakeFile.read(build.folder())
+        .filter(intake -> intake.submissionHash().equals(submissionHash))
+        .isPresent();
   }
 
-  private boolean gradesAlike(Plan stored) {
-    return stored.hash().equals(settings.plan().hash())
-        && stored.waivedTests(id()).equals(settings.plan().waivedTests(id()));
-  }
-
-  /** Holds the folder's lock during a change; empty, with nothing done, if it is not current. */
-  public <T> Optional<T> callIfCurrent(IOSupplier<T> change) throws IOException {
-    return locks.call(() -> isCurrent() ? Optional.of(change.get()) : Optional.empty());
-  }
-
+  /** Holds the folder's lock during a change, which is skipped unless this work is current. */
   public void runIfCurrent(IORunnable change) throws IOException {
     locks.run(() -> {
       if (isCurrent()) {
@@ -132,7 +81,7 @@ public final class RowAccess {
     return runner -> {
       if (awaitClaim(pool)) {
         try {
-          if (isCurrent() && new SubmissionBuild(settings, submission).isCompiled()) {
+          if (isCurrent() && build.isCompiled()) {
             job.run(runner);
           }
         } finally {

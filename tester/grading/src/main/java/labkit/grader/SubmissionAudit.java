@@ -7,21 +7,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import labkit.engine.Runner;
 import labkit.grader.compilation.KitClasses;
 import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.AuditFile.Finding;
+import labkit.grader.grades.AuditRecord;
 import labkit.grader.grades.Audits;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.grader.grades.SubmissionResult;
 import labkit.sandbox.InconclusiveException;
 import labkit.solution.SharedStatics;
 import org.apache.commons.io.function.IOFunction;
-import org.apache.commons.lang3.function.FailableConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,18 +45,25 @@ public final class SubmissionAudit {
 
   private final GradingSettings settings;
   private final IntakeFile intake;
-  private final FailableConsumer<AuditFile, IOException> store;
+  private final Store store;
   private final Set<String> passedControls = ConcurrentHashMap.newKeySet();
   private volatile @Nullable String whyPostponed;
 
   // Guarded by this.
   private Audits audits;
 
+  /** Keeps an audit's outcomes. */
+  public interface Store {
+
+    /** See {@link AuditRecord} for the meaning of {@code failure}. */
+    void add(String test, @Nullable String failure, AuditFile soFar) throws IOException;
+  }
+
   public SubmissionAudit(
       GradingSettings settings,
       IntakeFile intake,
       Audits audits,
-      FailableConsumer<AuditFile, IOException> store) {
+      Store store) {
     this.store = store;
     this.settings = settings;
     this.intake = intake;
@@ -95,7 +100,7 @@ public final class SubmissionAudit {
 
   /** Records a pass, perhaps of an earlier audit, and returns whether the audit has finished. */
   public boolean recordPass(String test) throws IOException {
-    return record(file -> file.withFinding(new Finding(test, "")));
+    return record(test, "");
   }
 
   public synchronized AuditFile file() {
@@ -114,7 +119,7 @@ public final class SubmissionAudit {
                       machineControl(runner, test),
                       settings.machine())
                   .run(maxFailures(runner, test));
-          record(file -> file.withFinding(finding));
+          record(test, finding.failure());
         } else {
           runControl(runner, test);
         }
@@ -167,13 +172,6 @@ public final class SubmissionAudit {
     return settings.resultsFolder().submissionFolder(intake.id());
   }
 
-  /** Computes and writes the result. The audit's findings count only if they were stored. */
-  public SubmissionResult writeResult() throws IOException {
-    SubmissionResult result = settings.calculator().compute(intake).postponedBecause(whyPostponed);
-    settings.calculator().write(result);
-    return result;
-  }
-
   private void runControl(Runner runner, String test) throws IOException {
     for (RaftImplementation raft : settings.plan().rafts(settings.lab(test))) {
       if (passesInSimulation(runner, test, raft, CONTROL_PASSES, CONTROL_SEEDS)) {
@@ -181,7 +179,7 @@ public final class SubmissionAudit {
         return;
       }
     }
-    record(file -> file.withUnusable(test));
+    record(test, /* failure= */ null);
   }
 
   private boolean passesInSimulation(
@@ -215,9 +213,12 @@ public final class SubmissionAudit {
   }
 
   /** Updates the audit file, and returns whether the audit has finished. */
-  private synchronized boolean record(UnaryOperator<AuditFile> change) throws IOException {
-    AuditFile file = change.apply(audits.file());
-    store.accept(file);
+  private synchronized boolean record(String test, @Nullable String failure) throws IOException {
+    AuditFile file =
+        failure == null
+            ? audits.file().withUnusable(test)
+            : audits.file().withFinding(new Finding(test, failure));
+    store.add(test, failure, file);
     audits = new Audits(audits.plan(), audits.testList(), audits.result(), file);
     return pendingTests().isEmpty();
   }

@@ -3,13 +3,17 @@ package labkit.grader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
-import labkit.files.GeneratedFolder;
+import labkit.grader.compilation.StoredClasses;
 import labkit.grader.compilation.StoredCode;
 import labkit.grader.compilation.SubmissionPreparation;
+import labkit.grader.compilation.SubmissionPreparation.Prepared;
+import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.BuildRecord;
 import labkit.grader.grades.GraderFiles;
-import labkit.grader.grades.IntakeFile;
 import labkit.grader.submissions.Submission;
 import labkit.sandbox.Sandbox;
 
@@ -20,40 +24,52 @@ public record SubmissionBuild(GradingSettings settings, Submission submission) {
     return settings.resultsFolder().submissionFolder(submission.id());
   }
 
-  /**
-   * Whether the folder already has runnable classes for these files. If anything else has changed,
-   * such as the labs or the allowed classes, the intake has been replaced with a pending one; see
-   * {@link ResultsFolder#INPUTS}.
-   */
+  /** Whether the folder has this code's sources, and the classes from a complete build. */
   boolean isUpToDate() throws IOException {
     return isCompiled()
         && SubmissionPreparation.isComplete(folder())
         // Someone may have removed a source, as a refusal tells them to.
-        && sourceFiles().keySet().stream().allMatch(Files::exists);
+        && new StoredCode(folder()).hash().equals(submission.hash());
   }
 
   boolean isCompiled() throws IOException {
-    return IntakeFile.read(folder())
-            .filter(IntakeFile::isRunnable)
-            .filter(stored -> stored.submissionHash().equals(submission.hash()))
-            .filter(stored -> stored.kitHash().equals(settings.kit().hash()))
-            .isPresent()
+    return new StoredClasses(folder()).areFrom(submission.hash())
         && !settings.classPaths(submission.id()).isEmpty();
   }
 
-  IntakeFile compileAndVerify(Sandbox sandbox) throws IOException {
+  /**
+   * Returns the outcome, for the caller to record.
+   *
+   * @throws InconclusiveException if the machine prevents one
+   */
+  BuildRecord compileAndVerify(Sandbox sandbox, String inputs) throws IOException {
     requireUnedited();
     // Before compiling, so that an interrupted run leaves nothing that looks edited.
-    GeneratedFolder row = GeneratedFolder.open(folder());
-    for (Map.Entry<Path, byte[]> file : sourceFiles().entrySet()) {
-      row.record(file.getKey(), file.getValue());
+    recordSources(folder(), submission);
+    StoredClasses classes = new StoredClasses(folder());
+    classes.removeLabel();
+    Prepared prepared =
+        new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
+            .build(
+                submission, folder(), settings.plan().allowedCode(submission.id()), settings.labs());
+    if (prepared.intake().isRunnable()) {
+      classes.label(submission.hash());
     }
-    return new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
-        .prepare(
-            submission, folder(), settings.plan().allowedCode(submission.id()), settings.labs());
+    List<String> notes = new ArrayList<>(prepared.about().notes());
+    notes.removeAll(new AboutFile("", "", List.of(), submission.notes()).notes());
+    return new BuildRecord(inputs, prepared.intake().status(), prepared.intake().why(), notes);
   }
 
   // ---- The stored sources, which someone may edit
+
+  /** Records that the grader is about to write these sources to a row. */
+  public static void recordSources(Path row, Submission submission) throws IOException {
+    GraderFiles files = new GraderFiles(row);
+    for (Map.Entry<Path, byte[]> file :
+        submission.filesAt(new StoredCode(row).sources()).entrySet()) {
+      files.record(file.getKey(), file.getValue());
+    }
+  }
 
   /**
    * Compiling replaces the stored sources. That loses nothing if a file is written back as it is.
@@ -63,24 +79,19 @@ public record SubmissionBuild(GradingSettings settings, Submission submission) {
       return;
     }
     Path row = folder();
-    Map<Path, byte[]> sources = sourceFiles();
+    Map<Path, byte[]> sources = submission.filesAt(new StoredCode(row).sources());
     for (Path file : new GraderFiles(row).editsIn(new StoredCode(row).sources())) {
       byte[] next = sources.get(file);
-      if (next == null || !isCopyOf(next, file, row)) {
+      if (next == null || !isCopyOf(next, file)) {
         throw GraderFiles.refusal(file);
       }
     }
   }
 
   /** Until a row has been compiled, a crash or a full disk can have cut a file short. */
-  private static boolean isCopyOf(byte[] source, Path file, Path row) throws IOException {
+  private boolean isCopyOf(byte[] source, Path file) throws IOException {
     byte[] stored = Files.readAllBytes(file);
     int mismatch = Arrays.mismatch(source, stored);
-    boolean isCompiled = IntakeFile.read(row).filter(it -> !it.isPending()).isPresent();
-    return mismatch < 0 || (mismatch == stored.length && !isCompiled);
-  }
-
-  private Map<Path, byte[]> sourceFiles() {
-    return submission.filesAt(new StoredCode(folder()).sources());
+    return mismatch < 0 || (mismatch == stored.length && !isCompiled());
   }
 }

@@ -1,23 +1,29 @@
 package labkit.grader;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import labkit.engine.Runner;
+import labkit.grader.compilation.KitSnapshot;
+import labkit.grader.compilation.StoredClasses;
 import labkit.grader.compilation.StoredCode;
+import labkit.grader.grades.BuildRecord;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JournalWriter;
 import labkit.grader.grades.PartProgress;
+import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.RunJournal;
+import labkit.grader.grades.StopRecord;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.grader.grades.StudentsFile;
-import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.submissions.Submission;
 import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.Sandbox;
@@ -25,20 +31,22 @@ import org.apache.commons.io.function.IOConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Grades one submission of a class: compiles it, keeps its {@link SubmissionRuns} in a journal, and
- * writes the result.
+ * Adds the facts that one submission of a class still lacks: it compiles the code, and keeps its
+ * {@link SubmissionRuns} in a journal.
  */
 public final class SubmissionGrader {
 
   private final GradingSettings settings;
-  private final Submission submission;
+  private final ResultCalculator calculator;
+  private final String id;
+  private final String hash;
+  private final IntakeFile uncompiled;
   private final Path folder;
   private final SubmissionBuild build;
   private final RowAccess row;
-  private final GradingIdentity inputHashes;
-
   private final SubmissionRuns runs;
 
+  private volatile KitSnapshot classes = KitSnapshot.EMPTY;
   private volatile @Nullable JournalWriter journalWriter;
   private volatile @Nullable String whyPostponed;
 
@@ -49,41 +57,53 @@ public final class SubmissionGrader {
       IOConsumer<Runner> onRunFinished,
       int expectedThreads)
       throws IOException {
-    this.settings = settings.forSubmission(submission.hash());
-    this.submission = submission;
+    id = submission.id();
+    hash = submission.hash();
+    uncompiled = submission.intake(settings.kit().hash());
+    this.settings = settings.forSubmission(hash);
+    calculator = settings.calculator();
     row = new RowAccess(settings, submission);
-    runs =
-        new SubmissionRuns(this.settings, submission.id(), order, onRunFinished, expectedThreads);
+    runs = new SubmissionRuns(this.settings, id, order, onRunFinished, expectedThreads);
     build = new SubmissionBuild(settings, submission);
     folder = build.folder();
-    inputHashes =
-        settings.calculator().scorerFor(submission.hash()).gradingIdentity(submission.hash());
   }
 
-  /** The journal in the submission's folder, which counts only runs of exactly the same files. */
   private final class OwnJournal implements RunStore {
+
+    private final Function<RunKey, GradingIdentity> identities = calculator.identities(hash);
 
     @Override
     public RunJournal read() throws IOException {
-      return RunJournal.read(folder, inputHashes, settings.plan().isolation());
+      return calculator.journal(id, hash);
     }
 
     @Override
     public GradingIdentity identityOf(RunKey key) {
-      return inputHashes;
+      return identities.apply(key);
     }
 
     @Override
     public Optional<StoredRun> runAndAdd(GradedRequest request, Runner runner) throws IOException {
       try {
         StoredRun run = request.runOn(runner);
-        Objects.requireNonNull(journalWriter).add(run);
-        return Optional.of(run);
+        if (!stopIfClassesChanged()) {
+          Objects.requireNonNull(journalWriter).add(run);
+          return Optional.of(run);
+        }
       } catch (InconclusiveException e) {
         postpone(Objects.requireNonNull(e.getMessage()));
-        return Optional.empty();
       }
+      return Optional.empty();
     }
+  }
+
+  /** No lock keeps a person from deleting the row, or from copying another over it. */
+  private boolean stopIfClassesChanged() {
+    boolean haveChanged = classes.hasChanged();
+    if (haveChanged) {
+      postpone("its files changed during grading; rerun the grader to resume");
+    }
+    return haveChanged;
   }
 
   /** Leaves the remaining runs to the next grading run. */
@@ -96,10 +116,10 @@ public final class SubmissionGrader {
     return row;
   }
 
-  /** Drops the remaining runs if their results could not be stored, to make way for new ones. */
+  /** Drops the remaining runs if the row has other code by now, to make way for that code's. */
   public void stopUnlessCurrent() throws IOException {
     if (!row.isCurrent()) {
-      postpone("another command has changed the upload or the plan");
+      runs.stop();
     }
   }
 
@@ -115,41 +135,45 @@ public final class SubmissionGrader {
    * caller must have claimed the {@link #row}.
    */
   public synchronized List<String> prepare(Sandbox sandbox) throws IOException {
-    Files.createDirectories(folder);
-    row.runIfCurrent(() -> new StudentsFile(submission.students()).write(folder));
-    new StoredCode(folder).store(settings.plan().adaptations());
-    if (submission.isRefused()) {
-      compile(sandbox);
+    if (!uncompiled.isPending()) {
       runs.reorder();
       return List.of();
     }
+    StopRecord.clear(folder, hash);
+    new StoredCode(folder).store(settings.plan().adaptations());
     runs.queueMissingFrom(new OwnJournal());
-    if (runs.isDone() && build.isUpToDate()) {
-      return runs.journal().problems();
+    if (!runs.isDone() || !intake().isRunnable() || !build.isUpToDate()) {
+      compile(sandbox);
     }
-    if (compile(sandbox).isRunnable()) {
-      journalWriter = JournalWriter.create(folder);
-
-      // Its replays are now stale.
-      row.runIfCurrent(() -> Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)));
-    } else {
-      runs.stop();
-    }
-    return runs.journal().problems();
+    return runs.journal().corruptLines();
   }
 
-  private IntakeFile compile(Sandbox sandbox) throws IOException {
-    IntakeFile intake = build.compileAndVerify(sandbox);
-    row.runIfCurrent(() -> intake.write(folder));
-    return intake;
+  private void compile(Sandbox sandbox) throws IOException {
+    try {
+      BuildRecord outcome = build.compileAndVerify(sandbox, calculator.buildInputs(id, hash));
+      row.runIfCurrent(() -> outcome.addTo(folder));
+      if (outcome.status() != Status.GRADED) {
+        runs.stop();
+      } else if (!runs.isDone()) {
+        classes = KitSnapshot.EMPTY.with(List.of(new StoredClasses(folder).labelFile()));
+        journalWriter = JournalWriter.create(folder);
+        row.runIfCurrent(() -> ReplaysFile.forget(folder, unfinishedTests()));
+      }
+    } catch (InconclusiveException e) {
+      postpone(Objects.requireNonNull(e.getMessage()));
+    }
+  }
+
+  private Set<String> unfinishedTests() {
+    return settings
+        .plan()
+        .tests()
+        .filter(test -> settings.scorer().nextRaftToRun(test, runs.journal()).isPresent())
+        .map(PlannedTest::name)
+        .collect(Collectors.toSet());
   }
 
   // ---- After the runs
-
-  /** Computes and writes the result, using only the files in the submission's folder. */
-  public synchronized SubmissionResult writeResult() throws IOException {
-    return write(settings.calculator().compute(intake()).postponedBecause(whyPostponed));
-  }
 
   /** Why the runs so far would not be a fair grade; empty if the submission used up the time. */
   public synchronized Optional<String> excuseForExceeding(TimeLimit limit) {
@@ -157,46 +181,49 @@ public final class SubmissionGrader {
         .or(() -> limit.findExcuse(runs.progress(), runs.failedRunTime()));
   }
 
-  /** Like {@link #writeResult}, but a submission that used up the time gets a grade. */
-  public synchronized SubmissionResult writeResultAfter(TimeLimit limit) throws IOException {
-    if (runs.progress().stream().allMatch(PartProgress::isFinished) || !intake().isRunnable()) {
-      return writeResult();
-    }
-    excuseForExceeding(limit).ifPresent(this::postpone);
-    return whyPostponed == null ? write(scoreSoFar()) : writeResult();
-  }
-
-  private SubmissionResult scoreSoFar() throws IOException {
-    return settings
-        .calculator()
-        .scorerFor(submission.hash())
-        .scoreSoFar(intake(), runs.journal())
-        .forReviewIfUndecided(settings.plan());
-  }
-
-  private SubmissionResult write(SubmissionResult result) throws IOException {
-    closeJournal();
-    settings.calculator().write(result);
-    return result;
-  }
-
-  public void closeJournal() throws IOException {
+  /**
+   * Closes the journal, and records why any runs are missing.
+   *
+   * @param exceeded the time limit, if that is what has ended the runs
+   */
+  public synchronized void finish(Optional<TimeLimit> exceeded) throws IOException {
     if (journalWriter != null) {
       journalWriter.close();
+    }
+    Optional<String> excuse = Optional.ofNullable(whyPostponed);
+    boolean ranOutOfTime =
+        exceeded.isPresent()
+            && !runs.progress().stream().allMatch(PartProgress::isFinished)
+            && intake().isRunnable();
+    if (ranOutOfTime) {
+      excuse = excuseForExceeding(exceeded.get());
+    }
+    if (ranOutOfTime || excuse.isPresent()) {
+      StopRecord stop = new StopRecord(hash, excuse.orElse("time ran out"), excuse.isEmpty());
+      row.runIfCurrent(() -> stop.addTo(folder));
     }
   }
 
   private IntakeFile intake() throws IOException {
-    return IntakeFile.read(folder)
-        .orElseThrow(() -> new IOException(folder + " has no " + IntakeFile.NAME));
+    return ResultCalculator.afterBuild(uncompiled, calculator.findBuild(id, hash));
   }
 
   /** Call this once all runs are done. */
   public SubmissionAudit newAudit() throws IOException {
+    IntakeFile intake = intake();
     return new SubmissionAudit(
         settings,
-        intake(),
-        settings.calculator().audits(intake()),
-        file -> row.runIfCurrent(() -> file.write(folder)));
+        intake,
+        calculator.earned(intake).audits(),
+        (test, failure, _) -> row.runIfCurrent(() -> calculator.recordAudit(id, hash, test, failure)));
+  }
+
+  /** Records what has kept the audit from finishing, if anything. */
+  public void finish(SubmissionAudit audit) throws IOException {
+    Optional<String> reason = audit.whyPostponed();
+    if (reason.isPresent()) {
+      row.runIfCurrent(
+          () -> new StopRecord(hash, reason.get(), /* isOwnFault= */ false).addTo(folder));
+    }
   }
 }

@@ -176,7 +176,7 @@ final class CourseUpdate {
         chosen.get().file().isEmpty() && previous != null
             ? previous
             : Revision.after(previous, plan.hash());
-    Plan withoutWaivers = plan.withAllowancesOf(plan.forStudents());
+    Plan withoutWaivers = plan.withoutWaivers();
     return new Assignment(
         List.copyOf(all), graded, new PublishedPlan(chosen.get().name(), revision, withoutWaivers));
   }

@@ -139,7 +139,7 @@ record RecordMigration(Git git, ProjectLayout project, CoursePlans plans, Handou
           "REPO: %s grades tests that students lack, and this checkout does not have it as it was published; copy it from whoever published commit %.9s, or add OVERRIDE=plan if it is lost or you have edited it"
               .formatted(manifest.plan, handout.commit));
     }
-    Plan plan = own.map(it -> it.withAllowancesOf(students)).orElse(students);
+    Plan plan = own.map(Plan::withoutWaivers).orElse(students);
     return new Assignment(
         manifest.parts,
         plans.labsOf(students),

@@ -20,8 +20,8 @@ queue=$(squeue --all --noheader --user="$(id -u)" --format='%F %o') ||
 active=$(printf '%s\n' "$queue" | grep -F " $GRADE_JOB/" | cut -d ' ' -f 1 | sort -un | paste -s -d ' ' -)
 [ -z "$active" ] || { echo "earlier jobs have not ended; wait for them, or run: scancel $active" >&2; exit 2; }
 
-# The grader writes the IDs to queued. It also marks their rows as incomplete, in case the jobs never run.
-sh "$KIT/build/grade" slurm --submissions "$SUBMISSIONS" --plan "$PLAN" --key "$KEY" --out "$OUT" \
+# The grader records the uploads, so that no job has to read the batch, and writes the IDs to queued.
+sh "$KIT/build/grade" slurm ${SUBMISSIONS:+--submissions "$SUBMISSIONS"} --plan "$PLAN" --key "$KEY" --out "$OUT" \
   --isolation "$ISOLATION" --queue="$selection"
 count=$(($(wc -l <"$GRADE_JOB/queued")))
 if [ "$count" -eq 0 ]; then

@@ -13,11 +13,14 @@ import java.util.TreeMap;
 import labkit.Lab;
 import labkit.course.intake.Batch;
 import labkit.course.intake.BatchReader;
+import labkit.course.intake.Reading;
+import labkit.course.intake.RowReader;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
@@ -63,24 +66,31 @@ final class Gradebook {
     return TestArchives.bytes("package raft; class Raft {} // " + points);
   }
 
-  /** Grades a folder or zip, and returns the notes about replaced grades and similar rows. */
+  /** Grades a folder or zip, and returns the notes about other batches and similar rows. */
   List<String> grade(Path source) throws IOException {
+    return grade(source, /* replacesEarlier= */ false);
+  }
+
+  List<String> grade(Path source, boolean replacesEarlier) throws IOException {
     try (Batch batch = new Batch(CURRENT, source)) {
-      return grade(new BatchReader(batch, out));
+      return grade(new BatchReader(batch, out), replacesEarlier);
     }
   }
 
-  private List<String> grade(BatchReader reader) throws IOException {
-    EarlierGrading.forAll(out, reader.owners())
-        .resume(plan, out.planFile(), new ResultsFolder.Metadata(KIT, "key"), testList);
-    IdentityNotes notes = new IdentityNotes(out);
-    List<String> printed = new ArrayList<>();
-    for (Submission submission : reader.read(reader.rows(), plan, testList, () -> {})) {
-      notes.replacedGrade(submission, plan, KIT).ifPresent(printed::add);
-      store(submission.id(), submission);
+  private List<String> grade(BatchReader batch, boolean replacesEarlier) throws IOException {
+    RosterFile.enroll(out.path(), batch.owners());
+    out.storePlan(plan);
+    out.writeMetadata(new ResultsFolder.Metadata(KIT, "key"));
+    for (String id : batch.rows()) {
+      batch.deliver(id, plan, testList, replacesEarlier);
     }
-    printed.addAll(reader.messages());
-    printed.addAll(notes.possibleDuplicates(reader.rows()));
+    List<String> printed = new ArrayList<>();
+    for (String id : batch.rows()) {
+      Reading reading = new RowReader(out, plan, testList).read(id).orElseThrow();
+      reading.messages().forEach(message -> printed.add(id + ": " + message));
+      store(id, reading.submission());
+    }
+    printed.addAll(new IdentityNotes(out).possibleDuplicates(batch.rows()));
     return printed;
   }
 

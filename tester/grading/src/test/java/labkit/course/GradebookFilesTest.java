@@ -157,7 +157,7 @@ class GradebookFilesTest {
   @Test
   void listsEditsThatTheGradebookWillNotGet() throws IOException {
     GradedCourse course = course();
-    new ClassOutputs(new ResultsFolder(course.out)).writeReports(GradedCourse.TESTS);
+    course.writeReports();
     Path table = Files.writeString(course.out.resolve("grades.csv"), "id,points\nada,90");
     Path page = Files.writeString(course.out.resolve("ada/feedback/index.html"), "Well done");
     assertThat(course.export("ID\nada").lines(GradebookFindings.Kind.UNUSED_EDIT))
@@ -167,7 +167,7 @@ class GradebookFilesTest {
   @Test
   void listsEditsInAFolderWithoutChecksums() throws IOException {
     GradedCourse course = course();
-    new ClassOutputs(new ResultsFolder(course.out)).writeReports(GradedCourse.TESTS);
+    course.writeReports();
     for (Path file : FileTree.files(course.out)) {
       if (file.endsWith(GeneratedFolder.CHECKSUMS)) {
         Files.delete(file);

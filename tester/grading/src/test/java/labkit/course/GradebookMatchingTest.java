@@ -13,17 +13,13 @@ import labkit.GoldenFile;
 import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.gradebook.GradebookOptions;
-import labkit.grader.Assignment;
-import labkit.grader.ResultCalculator;
-import labkit.grader.ResultsFolder;
-import labkit.grader.SeedKey;
+import labkit.files.FileTree;
 import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.Facts;
 import labkit.grader.grades.IntakeFile;
-import labkit.grader.grades.Plan;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
 import labkit.grader.grades.ReplaysFile.SeedSource;
-import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.StudentsFile.Student;
@@ -122,7 +118,7 @@ class GradebookMatchingTest {
           .withoutGrade(status, "why", SubmissionResult.Audit.NOT_RUN)
           .write(row);
     }
-    SubmissionResult.read(course.out.resolve("old")).asOutdated().write(course.out.resolve("old"));
+    Samples.outdated(SubmissionResult.read(course.out.resolve("old"))).write(course.out.resolve("old"));
     Files.writeString(course.out.resolve("lost").resolve(SubmissionResult.NAME), "{");
 
     GradebookFindings findings = course.export("ID\n" + String.join("\n", ids));
@@ -225,7 +221,7 @@ class GradebookMatchingTest {
   @Test
   void matchesTheResultsOfEarlierKits() throws IOException {
     course.grade(Map.of("a_101_9001_lab4.zip", 50, "b_102_9002_lab4.zip", 60));
-    Files.delete(course.out.resolve(RosterFile.NAME));
+    FileTree.delete(new Facts(course.out).folder());
     new StudentsFile(List.of(new Student("a", "101", ""))).write(course.out.resolve("a_101"));
     Files.delete(course.out.resolve("b_102").resolve(StudentsFile.NAME));
     new AboutFile("b_102", "b", List.of(), List.of()).write(course.out.resolve("b_102"));
@@ -264,47 +260,5 @@ class GradebookMatchingTest {
     assertThat(LmsImporters.pages(course.feedback).get("twin_row2.html"))
         .contains("cannot load", "SEED=17")
         .doesNotContain("987654321", "original", "href=", "src=");
-  }
-
-  @Test
-  void revealKeepsThePublicReplayCommands(@TempDir Path keys) throws IOException {
-    course.grade(Map.of("ada", 1));
-    String test = "TestInitialElection3A";
-    FailureGroup found = new FailureGroup("FATAL", "no leader", "", null, 1, 1, "a");
-    FailureGroup notSearched = new FailureGroup("PANIC", "null", "", null, 1, 2, "b");
-    SubmissionResult result =
-        Samples.result(
-            "ada",
-            course.plan(),
-            new TestResult(test, "3A", 1, 3, 0, 1, 0, 0, 5, List.of(found, notSearched)));
-    Path row = course.out.resolve("ada");
-    result.write(row);
-    new IntakeFile("ada", "class", result.submissionHash(), "kit", Status.GRADED, List.of(), null)
-        .write(row);
-    new ReplaysFile(
-            result.submissionHash(),
-            List.of(new Replay(test, 1, SeedSource.PUBLIC, "make SEED=17")))
-        .write(row);
-    ResultsFolder out = new ResultsFolder(course.out);
-    Plan plan = out.readPlan(GradedCourse.TESTS);
-    SeedKey key = SeedKey.readOrCreate(keys.resolve("key"));
-    String secret = "SEED=" + key.seed(plan.name(), test, 1);
-    out.writeMetadata(new ResultsFolder.Metadata("kit", key.hash()));
-    Assignment assignment = new Assignment(out.planFile(), keys.resolve("key"), out);
-
-    for (int i = 0; i < 2; i++) {
-      new HiddenSeedReplays(
-              assignment, ResultCalculator.forStoredRuns(out, GradedCourse.TESTS), key)
-          .reveal();
-    }
-    course.export("ID\nada");
-
-    assertThat(LmsImporters.pages(course.feedback).get("ada_row2.html"))
-        .contains("make SEED=17")
-        .doesNotContain(secret);
-    assertThat(row.resolve("feedback/index.html")).content().contains("make SEED=17", secret);
-    ReplaysFile stored = ReplaysFile.read(row, result);
-    assertThat(stored.replays()).hasSize(3);
-    assertThat(stored.wasSearched(test, notSearched)).isFalse();
   }
 }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import labkit.UsageException;
-import labkit.course.gradebook.GradebookExport;
 import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookFindings.Kind;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,8 +36,7 @@ class GradebookRoundTripTest {
   void asksForAFreshDownload() throws IOException {
     Files.setLastModifiedTime(course.input, FileTime.fromMillis(0));
     assertThatThrownBy(() ->
-            GradebookExport.write(
-                course.out, course.input, GradedCourse.DEFAULTS, GradedCourse.TESTS))
+            course.exportInput(GradedCourse.DEFAULTS))
         .isInstanceOf(UsageException.class)
         .hasMessageEndingWith("download it again");
     assertThat(grades()).isEqualTo(Map.of("101", "50"));
@@ -48,7 +46,7 @@ class GradebookRoundTripTest {
   void acceptsAnOlderDownloadOfAnotherSection() throws IOException {
     Files.writeString(course.input, Files.readString(course.input).replace("Ada,101", "Cy,103"));
     Files.setLastModifiedTime(course.input, FileTime.fromMillis(0));
-    GradebookExport.write(course.out, course.input, GradedCourse.DEFAULTS, GradedCourse.TESTS);
+    course.exportInput(GradedCourse.DEFAULTS);
     assertThat(grades()).isEqualTo(Map.of("102", "70"));
   }
 

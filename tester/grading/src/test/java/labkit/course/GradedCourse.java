@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import labkit.course.gradebook.GradebookExport;
 import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookOptions;
+import labkit.course.results.ClassResults;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.TestList;
@@ -62,13 +63,22 @@ final class GradedCourse {
     return new ResultsFolder(out).readPlan(TESTS);
   }
 
+  void writeReports() throws IOException {
+    new ClassOutputs(new ResultsFolder(out)).writeReports(ClassResults.read(out), TESTS);
+  }
+
+  /** Fills in the file as it is now. */
+  GradebookFindings exportInput(GradebookOptions options) throws IOException {
+    return GradebookExport.write(ClassResults.read(out), plan(), TESTS, input, options);
+  }
+
   GradebookFindings export(String csv) throws IOException {
     return export(csv.getBytes(UTF_8), DEFAULTS);
   }
 
   GradebookFindings export(byte[] csv, GradebookOptions options) throws IOException {
     Files.write(input, csv);
-    GradebookFindings findings = GradebookExport.write(out, input, options, TESTS);
+    GradebookFindings findings = exportInput(options);
     assertThat(input).hasBinaryContent(csv);
     return findings;
   }

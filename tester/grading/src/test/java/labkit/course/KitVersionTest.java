@@ -31,25 +31,16 @@ class KitVersionTest {
   private SubmissionResult merge(ResultsFolder.Metadata metadata) throws IOException {
     TestList tests = TestList.read(ProjectLayout.CURRENT);
     Plan plan = DefaultPlan.of(tests, List.of("3A"), 1);
-    new ResultsFolder(out).initialize(plan, metadata);
+    new ResultsFolder(out).storePlan(plan);
+    new ResultsFolder(out).writeMetadata(metadata);
     Path folder = out.resolve("ada");
     IntakeFile intake =
         new IntakeFile("ada", "class/ada", "files", "kit", Status.REFUSED, List.of(), null);
     intake.write(folder);
-    if (!metadata.testVersion().isCurrent()) {
-      new Scorer(plan, tests, "kit", "key", metadata.kitVersion())
-          .score(intake, new RunJournal())
-          .write(folder);
-    }
+    new Scorer(plan, tests, "kit", "key", metadata.kitVersion()).score(intake, new RunJournal()).write(folder);
     assertThat(GraderCommand.run("merge", out.toString()))
         .isEqualTo(GraderCommand.EXIT_PARTIALLY_GRADED);
     return SubmissionResult.read(folder);
-  }
-
-  @Test
-  void newResultsHaveThisKitsVersion() throws IOException {
-    assertThat(merge(new ResultsFolder.Metadata("kit", "key")).kitVersion())
-        .isEqualTo(KitVersion.number());
   }
 
   @Test

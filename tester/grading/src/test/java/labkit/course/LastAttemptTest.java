@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.reports.ClassReport;
-import labkit.grader.ResultsFolder;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.submissions.TestArchives;
 import org.junit.jupiter.api.Test;
@@ -148,7 +147,7 @@ class LastAttemptTest {
     }
     assertThat(gradebook.points().values()).containsExactly(1);
 
-    new ClassOutputs(new ResultsFolder(course.out)).writeReports(GradedCourse.TESTS);
+    course.writeReports();
     assertThat(course.out.resolve(ClassReport.NAME)).content().contains(second);
     assertThat(course.export("Login,Canvas ID\nada,101").lines(Kind.UNCERTAIN))
         .singleElement()

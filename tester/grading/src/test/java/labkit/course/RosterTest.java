@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
@@ -140,21 +141,16 @@ class RosterTest {
   }
 
   @Test
-  void regradingTheClassKeepsAResubmissionUntilItIsForgotten() throws IOException {
+  void regradingTheClassKeepsAResubmissionUntilItIsReplaced() throws IOException {
     Path original = export("class", Map.of("ada.zip", 1));
     gradebook.grade(original);
     gradebook.grade(export("late", Map.of("ada.zip", 9)));
-    Path history = folder.resolve("out/.uploads/ada.json");
 
-    assertThat(gradebook.grade(original)).singleElement().asString().contains(history.toString());
+    assertThat(gradebook.grade(original)).singleElement().asString().endsWith("--only ada --replace");
     assertThat(gradebook.points()).containsOnly(entry("ada", 9));
 
-    Files.writeString(history, "{");
-    gradebook.grade(original);
-    assertThat(gradebook.points()).containsOnly(entry("ada", Gradebook.IN_REVIEW));
-
-    Files.delete(history);
-    gradebook.grade(original);
+    gradebook.grade(original, /* replacesEarlier= */ true);
+    assertThat(gradebook.grade(original)).isEmpty();
     assertThat(gradebook.points()).containsOnly(entry("ada", 1));
   }
 
@@ -231,18 +227,6 @@ class RosterTest {
     assertThat(gradebook.points()).containsEntry("bob", Gradebook.IN_REVIEW);
   }
 
-  @Test
-  void deletingARowsResultsDoesNotUndoAResubmission() throws IOException {
-    Path original = export("class", Map.of("ada.zip", 1));
-    gradebook.grade(original);
-    gradebook.grade(export("late", Map.of("ada.zip", 9)));
-    FileTree.delete(folder.resolve("out/ada"));
-
-    gradebook.grade(original);
-
-    assertThat(gradebook.points()).containsOnly(entry("ada", 9));
-  }
-
   @ParameterizedTest
   @CsvSource({
     "ada.zip, ada.zip, ada, true, 9",
@@ -258,8 +242,7 @@ class RosterTest {
     }
     Path elsewhere = folder.resolve("elsewhere");
     new Gradebook(elsewhere, GradedCourse.TESTS).grade(export("late", Map.of(second, 9)));
-    FileTree.delete(folder.resolve("out").resolve(row));
-    FileTree.copy(elsewhere.resolve(row), FileTree.withParents(folder.resolve("out").resolve(row)));
+    FileTree.copy(elsewhere.resolve(row), folder.resolve("out").resolve(row), StandardCopyOption.REPLACE_EXISTING);
 
     for (int repeat = 0; repeat < 2; repeat++) {
       gradebook.grade(original);

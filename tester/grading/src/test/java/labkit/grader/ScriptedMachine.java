@@ -2,6 +2,7 @@ package labkit.grader;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -17,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.engine.Program;
+import labkit.files.FileTree;
 import labkit.grader.compilation.KitClasses;
 import labkit.sandbox.InheritedLimits;
 import labkit.sandbox.Isolation;
@@ -25,6 +27,7 @@ import labkit.sandbox.Sandboxes;
 import labkit.verdict.Task;
 import labkit.workers.Jit;
 import org.apache.commons.lang3.function.FailableSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A machine that starts no process. Its workers do what a script says, and its clock moves only
@@ -56,6 +59,7 @@ public final class ScriptedMachine implements GradingMachine {
   private volatile Function<Run, Reply> script = _ -> Reply.PASS;
   private volatile Predicate<String> canStart = _ -> true;
   private volatile FailableSupplier<Sandbox, IOException> tools = Sandboxes::acceptingEverything;
+  private volatile @Nullable KitClasses changedKit;
   private volatile double shareOfCore = 1;
   private final AtomicBoolean killsNextAudit = new AtomicBoolean();
   private volatile int cores = 2;
@@ -88,6 +92,22 @@ public final class ScriptedMachine implements GradingMachine {
   public void resize(int newCores, long newMemoryMb) {
     cores = newCores;
     memoryMb = newMemoryMb;
+  }
+
+  /** Acts as if someone had edited one test. The changed kit goes into a new folder. */
+  public void changeTest(String test, Path folder) throws IOException {
+    KitClasses kit = openKit(ProjectLayout.CURRENT);
+    for (Path entry : FileTree.entries(kit.folder())) {
+      Path copy = FileTree.withParents(folder.resolve(entry.getFileName()));
+      if (Files.isDirectory(entry)) {
+        Files.createSymbolicLink(copy, entry.toAbsolutePath());
+      } else {
+        Files.writeString(copy, Files.readString(entry).replace(" " + test + "\n", "x " + test + "\n"));
+      }
+    }
+    changedKit =
+        new KitClasses(
+            kit.project(), kit.hash() + test, kit.reference(), folder, kit.adaptationsFolder(), kit.snapshot());
   }
 
   public void overload() {
@@ -149,6 +169,10 @@ public final class ScriptedMachine implements GradingMachine {
 
   @Override
   public KitClasses openKit(ProjectLayout project) throws IOException {
+    KitClasses changed = changedKit;
+    if (changed != null) {
+      return changed;
+    }
     synchronized (KITS) {
       KitClasses kit = KITS.containsKey(project) ? KITS.get(project) : KitClasses.open(project);
       KITS.put(project, kit);

@@ -8,6 +8,7 @@ import java.util.List;
 import labkit.ProjectLayout;
 import labkit.Sampled;
 import labkit.course.reports.ClassReport;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.SampleClass;
 import labkit.grader.grades.TestList;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +25,7 @@ class GraderPagesTest extends BrowserTest {
   @BeforeAll
   static void writePages() throws IOException {
     SampleClass.write(out);
-    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT), List.of());
+    ClassReport.write(ClassResults.read(out), TestList.read(ProjectLayout.CURRENT), List.of());
   }
 
   @ParameterizedTest

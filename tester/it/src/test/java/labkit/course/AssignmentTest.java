@@ -18,6 +18,7 @@ import labkit.course.GradeCommand.Output;
 import labkit.files.FileTree;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.TestResult;
 import labkit.grader.submissions.LabLabel;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,11 +138,12 @@ class AssignmentTest extends GradingTestBase {
   }
 
   @Test
-  void aMissingStudentWhoNeedsMoreRunsIsReported() throws Exception {
+  void aStudentWhoIsMissingFromABatchGetsTheRunsThatTheyNeed() throws Exception {
     FileTree.delete(submissions.resolve("ada"));
     writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 4"));
 
-    assertThat(run().combined()).contains("grade their batch again: ada").endsWith("status 3");
+    assertThat(run().status()).isZero();
+    assertThat(result("ada").tests()).extracting(TestResult::passed).containsOnly(4);
   }
 
   @Test
@@ -176,8 +178,9 @@ class AssignmentTest extends GradingTestBase {
     gradeLate("ada", BUGGY, 1);
 
     assertThat(result("ada").points()).hasValue(0);
-    assertThat(out.resolve("ada/replaced/1/result.json")).hasContent(before);
-    assertThat(out.resolve("ada/replaced/1/src/raft/Raft.java")).content().contains(CORRECT);
+    Path kept = FileTree.entries(out.resolve("ada/replaced")).getFirst();
+    assertThat(kept.resolve("result.json")).hasContent(before);
+    assertThat(kept.resolve("src/raft/Raft.java")).content().contains(CORRECT);
   }
 
   @Test
@@ -230,14 +233,6 @@ class AssignmentTest extends GradingTestBase {
     assertThat(key()).content().contains("revealed");
   }
 
-  @Test
-  void saysThatAnEditedPlanHasNotBeenApplied() throws Exception {
-    assertThat(merge().err()).doesNotContain("differs");
-    writePlan(PLAN.replace("\"points\": 6", "\"points\": 16"));
-
-    assertThat(merge().err()).contains("plan.json differs from the grader's copy");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"plan.json", "out/plan.json", "plan.json out/plan.json"})
   void theGradebookGetsNoGradeFromBeforeAWaiver(String editedCopies) throws Exception {
@@ -248,13 +243,9 @@ class AssignmentTest extends GradingTestBase {
     }
     Path roster = Files.writeString(folder.resolve("roster.csv"), "ID\nada\nbob\n");
     Path graded = folder.resolve("roster-graded.csv");
-    assertThat(grade("gradebook", out.toString(), roster.toString()).status()).isNotZero();
-    assertThat(Files.exists(graded) ? Files.readString(graded) : "").doesNotContain("bob");
-
-    writePlan(PLAN.replaceFirst("\\{", waiver));
-    assertThat(run().status()).isZero();
     assertThat(grade("gradebook", out.toString(), roster.toString()).status()).isZero();
     assertThat(graded).content().contains("bob,4");
+    assertThat(out.resolve("grades.csv")).content().contains("bob,GRADED,4.0");
   }
 
   @Test

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.util.List;
 import labkit.course.GradeCommand.Output;
-import labkit.grader.grades.IntakeFile;
+import labkit.files.FileTree;
+import labkit.grader.Reply;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.grader.submissions.TestArchives;
+import labkit.sandbox.Sandboxes;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +24,7 @@ class DecideCommandTest extends StoredResultsTestBase {
   @ParameterizedTest
   @EnumSource(names = {"GRADED", "REVIEW", "REFUSED", "NOT_COMPILED"})
   void survivesRegradingUntilItIsRemoved(Status status) throws Exception {
-    storeIntake(status, "files", "upload");
+    regradeAs(status);
     String header = Files.readAllLines(out.resolve("grades.csv")).getFirst();
 
     assertThat(decide("1.5", "Uses a static Map<K, V>").status()).isZero();
@@ -38,9 +41,9 @@ class DecideCommandTest extends StoredResultsTestBase {
 
   @Test
   void needsReviewAfterAResubmissionEvenIfBothWereRefused() throws Exception {
-    storeIntake(Status.REFUSED, "", "first");
+    submitOnly("first.zip");
     decide("1", "Sent by email");
-    storeIntake(Status.REFUSED, "", "second");
+    submitOnly("second.zip");
     assertNeedsReview();
     assertThat(result("ada").why().getFirst()).startsWith("the upload or the code to grade");
 
@@ -50,14 +53,14 @@ class DecideCommandTest extends StoredResultsTestBase {
   }
 
   @Test
-  void appliesToAnEarlierKitsRowAndSurvivesTheUpgrade() throws Exception {
-    new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of(), null)
-        .write(out.resolve("ada"));
-    assertThat(decide("1", "Shared state").status()).isZero();
+  void countsEvenIfTheTablesCannotBeWritten() throws Exception {
+    Files.delete(out.resolve("ada/.cache.json"));
+    Files.createDirectories(out.resolve("ada/.cache.json/in-the-way"));
+    assertThat(decide("1", "Shared state").combined()).contains("your change counts").endsWith("status 3");
 
-    storeIntake(Status.GRADED, "files", "upload");
-    merge();
-    assertThat(result("ada").points()).hasValue(1);
+    FileTree.delete(out.resolve("ada/.cache.json"));
+    grade("export", "autolab", out.toString());
+    assertThat(out.resolve("grades.csv")).content().contains("ada,GRADED,1.0,");
   }
 
   @Test
@@ -69,12 +72,13 @@ class DecideCommandTest extends StoredResultsTestBase {
 
   @Test
   void needsReviewIfTheTestsGiveOtherPoints() throws Exception {
-    storeIntake(Status.NOT_COMPILED, "files", "upload");
+    regradeAs(Status.NOT_COMPILED);
     decide("1", "For the design");
-    storeIntake(Status.GRADED, "files", "upload");
+    scripted.useTools(Sandboxes::acceptingEverything);
+    run();
     assertNeedsReview();
     assertThat(result("ada").why().getFirst())
-        .startsWith("the tests now give 4 points, but gave 0");
+        .startsWith("the submission now earns 4 points, but earned 0");
   }
 
   @Test
@@ -85,10 +89,11 @@ class DecideCommandTest extends StoredResultsTestBase {
   }
 
   @Test
-  void needsReviewIfItsFileIsDamaged() throws Exception {
+  void leavesNoGradeIfItsFactIsDamaged() throws Exception {
     decide("0", "Copied");
-    Files.writeString(out.resolve("ada/decision.json"), "{");
-    assertNeedsReview();
+    Files.writeString(fact("decision"), "{");
+    assertThat(merge().combined()).contains(fact("decision").toString()).endsWith("status 3");
+    assertThat(out.resolve("grades.csv")).content().contains("ada,NO_RESULT,,");
   }
 
   @Test
@@ -123,6 +128,28 @@ class DecideCommandTest extends StoredResultsTestBase {
     }
     assertThat(grade("decide", out.toString(), "Ada", "1", "why").status()).isEqualTo(2);
     assertThat(out.resolve("ada/decision.json")).doesNotExist();
+  }
+
+  private void regradeAs(Status status) throws Exception {
+    if (status == Status.REFUSED) {
+      submitOnly("empty.zip");
+      return;
+    }
+    if (status == Status.NOT_COMPILED) {
+      scripted.useTools(() -> Sandboxes.rejectingWith("raft/Raft.java:1: error: wrong"));
+    } else if (status == Status.REVIEW) {
+      scripted.replyInTurn(new Reply.IsUndecided("a check crashed"));
+    }
+    ScriptedUploads.write(submissions, "ada", ScriptedUploads.CORRECT, 1);
+    run();
+  }
+
+  /** Replaces ada's upload with one that has no code. */
+  private void submitOnly(String name) throws Exception {
+    submissions = folder.resolve(name + "-batch");
+    TestArchives.put(submissions, "ada/" + name, TestArchives.bytes(name));
+    run("--only=ada", "--replace");
+    assertThat(result("ada").submissionHash()).isEmpty();
   }
 
   private void assertNeedsReview() throws Exception {

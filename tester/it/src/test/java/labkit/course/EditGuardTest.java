@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import labkit.course.GradeCommand.Output;
 import labkit.files.FileTree;
 import labkit.files.GeneratedFolder;
+import labkit.sandbox.Sandboxes;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import released.Release;
 
 /** No command replaces or deletes a file that a person has added or edited. */
 @Tag("long")
@@ -39,31 +42,38 @@ class EditGuardTest extends StoredResultsTestBase {
   }
 
   @Test
-  void anEditedStoredPlanIsKeptUntilTheInstructorsPlanMatchesIt() throws Exception {
+  void anEditToThePlansCopyMovesToThePlanUnlessBothWereEdited() throws Exception {
     edit(out.resolve("plan.json"), "\"points\": 4", "\"points\": 40");
     assertThat(merge().status()).isZero();
-    assertKept(out.resolve("plan.json"), "run");
+    assertThat(Path.of(planFile)).content().contains("\"points\": 40");
+    assertThat(Path.of(planFile + ".bak")).hasContent(ONE_TEST);
 
+    edit(out.resolve("plan.json"), "\"points\": 40", "\"points\": 50");
+    edit(Path.of(planFile), "\"points\": 40", "\"points\": 60");
+    for (String command : List.of("run", "merge", "csv")) {
+      assertKept(out.resolve("plan.json"), command);
+    }
     writePlan(Files.readString(out.resolve("plan.json")));
-    assertThat(execute("slurm").status()).isZero();
-    writePlan(ONE_TEST);
-    assertThat(execute("slurm").status()).isZero();
+    assertThat(run().status()).isZero();
+    assertThat(result("ada").points()).hasValue(50);
   }
 
   @Test
   void refusesAFolderThatHoldsTheSubmissions() throws Exception {
     Output output = run(submissions);
     assertThat(output.status()).isEqualTo(2);
-    assertThat(FileTree.files(submissions)).hasSize(1);
+    assertThat(FileTree.files(submissions)).hasSize(2);
   }
 
   @Test
   void keepsACopyOfWhatItCannotVerifyInAnEarlierKitsFolder() throws Exception {
-    Files.delete(out.resolve(GeneratedFolder.CHECKSUMS));
-    Files.delete(out.resolve("ada").resolve(GeneratedFolder.CHECKSUMS));
+    out = folder.resolve("earlier");
+    FileTree.copy(Release.named("9fb1d86").file("marks"), out);
+    Files.deleteIfExists(out.resolve(GeneratedFolder.CHECKSUMS));
+    Files.deleteIfExists(out.resolve("ada").resolve(GeneratedFolder.CHECKSUMS));
     Files.writeString(out.resolve("ada/feedback/index.html"), "Well done");
 
-    assertThat(merge().status()).isZero();
+    assertThat(merge().status()).isOne();
     assertThat(out.resolve("ada/.earlier/index.html")).hasContent("Well done");
   }
 
@@ -76,7 +86,7 @@ class EditGuardTest extends StoredResultsTestBase {
 
   @Test
   void resumesAfterASourceFileWasCutShort() throws Exception {
-    Files.delete(out.resolve("ada/intake.json"));
+    FileTree.delete(out.resolve("ada/classes"));
     Path file =
         Files.writeString(FileTree.withParents(out.resolve("ada/src/raft/Raft.java")), "package r");
     run();
@@ -85,23 +95,20 @@ class EditGuardTest extends StoredResultsTestBase {
 
   @Test
   void acceptsAResubmissionAfterCompilingWasInterrupted() throws Exception {
-    assertThat(execute("slurm").status()).isZero(); // marks the row as pending
-    Files.delete(out.resolve("ada/about.json"));
-    // This folder makes the run fail after it has stored the sources.
-    Path obstacle = Files.createDirectory(out.resolve("ada/about.json"));
-    assertThat(run().status()).isEqualTo(3);
-    assertThat(out.resolve("ada/src/raft/Raft.java")).exists();
-    Files.delete(obstacle);
+    scripted.useTools(Sandboxes::withDyingTools);
+    ScriptedUploads.write(submissions, "ada", ScriptedUploads.CORRECT, 1);
+    assertThat(run().combined()).contains("Java keeps dying").endsWith("status 3");
 
-    Path upload = Files.writeString(submissions.resolve("ada/raft/Raft.java"), "package raft; ?");
-    run();
-    assertThat(out.resolve("ada/src/raft/Raft.java")).hasSameTextualContentAs(upload);
+    scripted.useTools(Sandboxes::acceptingEverything);
+    ScriptedUploads.write(submissions, "ada", ScriptedUploads.CORRECT, 2);
+    assertThat(run().status()).isZero();
+    assertThat(out.resolve("ada/src/raft/Raft.java"))
+        .hasSameTextualContentAs(submissions.resolve("ada/raft/Raft.java"));
   }
 
   @Test
   void restoresASourceFileThatWasMovedAway() throws Exception {
-    Path upload = submitStubs("ada", "raft").resolve("raft/Raft.java");
-    assertThat(run().status()).isZero();
+    Path upload = submissions.resolve("ada/raft/Raft.java");
     Path stored = out.resolve("ada/src/raft/Raft.java");
     Files.delete(stored);
 

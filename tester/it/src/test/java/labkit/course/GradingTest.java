@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.KitVersion;
 import labkit.MoreOf;
 import labkit.course.GradeCommand.Output;
 import labkit.files.FileTree;
@@ -17,6 +18,7 @@ import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.sandbox.Sandbox;
+import labkit.sandbox.Sandboxes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -124,17 +126,20 @@ class GradingTest extends GradingTestBase {
         .anyMatch(line -> line.startsWith("bob,bob,REFUSED,,"));
   }
 
-  /** The instructor may have changed build/allowed. */
+  /** The compiler may have been cut short. */
   @Test
-  void reverifiesRejectedSubmissions() throws Exception {
-    startWithGraded("ada");
-    edit(out.resolve("ada/intake.json"), "GRADED", "REFUSED");
+  void compilesARejectedSubmissionAgain() throws Exception {
+    scripted.useTools(() -> Sandboxes.rejectingWith("raft/Raft.java:1: error: wrong"));
+    submitStubs("ada", "raft");
+    assertThat(run().status()).isOne();
+
+    scripted.useTools(Sandboxes::acceptingEverything);
     run();
     assertThat(result("ada").points()).hasValue(4);
   }
 
   @Test
-  void aTruncatedJournalKeepsTheGradeAndIsRerun() throws Exception {
+  void aTruncatedJournalIsReportedAndRerun() throws Exception {
     startWithGraded("ada");
     Path journal = journals().getFirst();
     String whole = Files.readString(journal);
@@ -145,7 +150,7 @@ class GradingTest extends GradingTestBase {
 
     assertThat(merged.status()).isEqualTo(3);
     assertThat(merged.err()).containsPattern("ada: runs-\\S+jsonl, line \\d+ ");
-    assertThat(result("ada").points()).as("the grade is kept").hasValue(4);
+    assertThat(result("ada").status()).isEqualTo(Status.INCOMPLETE);
     assertThat(run().status()).isZero();
     assertThat(journals()).hasSize(2);
     assertThat(Files.readString(journals().getLast()).lines()).hasSize(1);
@@ -205,6 +210,14 @@ class GradingTest extends GradingTestBase {
 
     assertThat(grade(reveal).status()).isZero();
     assertThat(publicCommands("wrong")).isEqualTo(found);
+
+    Path roster = Files.writeString(folder.resolve("roster.csv"), "ID\nwrong\n");
+    grade("gradebook", out.toString(), roster.toString());
+    String secret = "SEED=\\d{12}";
+    assertThat(out.resolve("wrong/feedback/index.html")).content().containsPattern(secret);
+    assertThat(LmsImporters.pages(folder.resolve("roster-feedback.zip")).get("wrong_row2.html"))
+        .contains(" SEED=1 ")
+        .doesNotContainPattern(secret);
   }
 
   /** The commands that may go into the feedback that is uploaded to an LMS. */
@@ -238,7 +251,7 @@ class GradingTest extends GradingTestBase {
 
     Output appeal = run("--only", "bob");
 
-    assertThat(appeal.err()).contains("ada", out.resolve("plan.json").toString());
+    assertThat(appeal.out()).doesNotContain("ada");
     assertThat(merge().status()).isOne();
     assertThat(out.resolve("grades.csv")).hasContent(grades);
   }
@@ -279,22 +292,16 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
-  void keepsOldGradesUntilTheNewPlansRunsFinish() throws Exception {
+  void undoingAChangeToThePlanRestoresTheGrades() throws Exception {
     startWithGraded("ada");
     String result = withoutCost(out, "ada");
-    Path stored = out.resolve("plan.json");
-    String plan = Files.readString(stored);
+    assertThat(result("ada").kitVersion()).isEqualTo(KitVersion.number());
 
-    Files.writeString(stored, plan.replace("\"seeds\": 2", "\"seeds\": 4"));
+    writePlan(LAB_3.replace("\"seeds\": 2", "\"seeds\": 4"));
     assertThat(merge().status()).isEqualTo(3);
+    assertThat(out.resolve("grades.csv")).content().contains("ada,INCOMPLETE,,");
 
-    assertThat(result("ada").points()).hasValue(4);
-    assertThat(result("ada").isOutdated()).isTrue();
-    for (String file : List.of("grades.csv", "report.html", "ada/feedback/index.html")) {
-      assertThat(out.resolve(file)).content().contains("earlier plan");
-    }
-
-    Files.writeString(stored, plan);
+    writePlan(LAB_3);
     assertThat(merge().status()).isZero();
     assertThat(withoutCost(out, "ada")).isEqualTo(result);
   }

@@ -14,6 +14,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.course.GradeCommand.Output;
+import labkit.files.FileTree;
 import labkit.grader.Reply;
 import labkit.grader.ResultsFolder;
 import labkit.grader.ScriptedMachine;
@@ -87,7 +88,7 @@ class OverlappingCommandsTest extends GradingTestBase {
   }
 
   @Test
-  void aRunningGraderStoresNothingByAPlanThatHasBeenReplaced() throws Exception {
+  void aRunningGraderFollowsAnEditToThePlan() throws Exception {
     gradeAndMeanwhile(
         run -> run.submission().equals("bob"),
         () -> {
@@ -98,6 +99,29 @@ class OverlappingCommandsTest extends GradingTestBase {
     for (String id : IDS) {
       assertThat(result(id).maxPoints()).as(id).isEqualTo(20);
     }
+  }
+
+  @Test
+  void deletingARowWhileItIsGradedDropsOnlyThatStudent() throws Exception {
+    Output output =
+        gradeAndMeanwhile(
+            run -> run.submission().equals("ada"),
+            () -> {
+              FileTree.delete(out.resolve("ada"));
+              return 0;
+            });
+
+    assertThat(output.combined()).contains("ada: skipped", "2 graded").endsWith("status 0");
+    assertThat(out.resolve("ada")).doesNotExist();
+  }
+
+  @Test
+  void aLateBatchLeavesTheClassToTheGraderThatIsWorkingOnIt() throws Exception {
+    Path late = ScriptedUploads.write(folder.resolve("late"), "dee", CORRECT, 1);
+
+    Output output = gradeAndMeanwhile(_ -> true, () -> start(late).get());
+
+    assertThat(output.out()).containsSubsequence("dee\tgraded", "1 graded;", "3 graded;");
   }
 
   @Test

@@ -36,11 +36,13 @@ class PendingGradesTest extends GradingTestBase {
 
   @Test
   void aFinishedResultIsNotRetriedAndReachesTheTablesWithoutAMerge() throws Exception {
+    submit("ada/raft/Raft.java", "package raft; class Raft {}");
+    queue("all");
+    assertThat(grade("run", "--out=" + out, "--only=ada", "--no-reports").status()).isZero();
     assertThat(rows()).containsExactly("ada,INCOMPLETE,");
 
     assertThat(queue("missing")).isEmpty();
-
-    assertThat(rows()).containsExactly("ada,REFUSED,0.0");
+    assertThat(rows()).containsExactly("ada,GRADED,10.0");
   }
 
   @Test
@@ -59,7 +61,9 @@ class PendingGradesTest extends GradingTestBase {
   }
 
   @Test
-  void aRefusalIsRetriedOnceThePlanAllowsMore() throws Exception {
+  void aSubmissionIsCheckedAgainOnceThePlanAllowsMore() throws Exception {
+    submit("ada/raft/Raft.java", "package raft; class Raft {}");
+    run();
     writePlan(PLAN.replace("\"seeds\"", "\"allowed\": {\"ada\": [\"java.io.File\"]}, \"seeds\""));
 
     assertThat(queue("missing")).containsExactly("ada");

@@ -1,166 +1,112 @@
 package labkit.course;
 
+import static labkit.course.ScriptedUploads.CORRECT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import labkit.KitVersion;
-import labkit.ProjectLayout;
-import labkit.UsageException;
 import labkit.course.GradeCommand.Output;
 import labkit.grader.GoldenEntries;
-import labkit.grader.ResultsFolder;
-import labkit.grader.ResultsFolder.Metadata;
-import labkit.grader.grades.AboutFile;
-import labkit.grader.grades.DefaultPlan;
-import labkit.grader.grades.IntakeFile;
-import labkit.grader.grades.Plan;
-import labkit.grader.grades.RosterFile.Owner;
-import labkit.grader.grades.Samples;
-import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.grades.TestList;
+import labkit.grader.ScriptedMachine;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Regrading some submissions does not affect the others. */
+/** A run stays valid until something that it depends on changes. */
+@Tag("golden")
 @ResourceLock(Resources.SYSTEM_ERR)
 @ResourceLock(Resources.SYSTEM_OUT)
-@Tag("golden")
-class RegradingTest {
+class RegradingTest extends GradingTestBase {
 
   private static final GoldenEntries WORDING = new GoldenEntries("grader-regrading");
 
-  private static final Metadata METADATA = new Metadata("kit", "key");
+  private final ScriptedMachine scripted = useScriptedMachine();
 
-  @TempDir private Path folder;
-
-  private TestList testList;
-  private ResultsFolder out;
-  private Plan requested;
-  private Plan stored;
-
-  /** The stored plan differs from the requested one. */
   @BeforeEach
-  void gradeTwoSubmissions() throws IOException {
-    testList = TestList.read(ProjectLayout.CURRENT);
-    out = new ResultsFolder(folder);
-    requested = DefaultPlan.of(testList, List.of("4"), 10);
-    stored = requested.withFloors(Map.of("TestBasic4A", 0.5));
-    out.initialize(stored, METADATA);
-    for (String id : List.of("s01", "s02")) {
-      new IntakeFile(id, id, "files", "kit", Status.GRADED, List.of(), null)
-          .write(out.submissionFolder(id));
-    }
+  void gradeTheClass() throws Exception {
+    writePlan(PLAN.replace("\"audit\": \"none\"", "\"audit\": \"processes\""));
+    ScriptedUploads.write(submissions, "ada", CORRECT, 0);
+    ScriptedUploads.write(submissions, "bob", CORRECT, 0);
+    assertThat(run().status()).isZero();
+  }
+
+  /** Grades without supplying any batch, and returns the tests that ran. */
+  private List<String> regrade() throws Exception {
+    int before = scripted.runs().size();
+    Output output = grade("run", "--out=" + out, "--public-seeds=0");
+    assertThat(output.status()).as(output.combined()).isZero();
+    assertThat(out.resolve("grades.csv")).content().contains("ada,GRADED,10.0", "bob,GRADED,10.0");
+    return scripted.runs().stream().skip(before).map(run -> run.task().test()).distinct().toList();
   }
 
   @Test
-  void suggestsCorrectionsForUnknownIds() throws IOException {
-    new AboutFile("s02", "Müller, Ada", List.of(), List.of()).write(out.submissionFolder("s02"));
-    Map<String, List<String>> allowed = new TreeMap<>();
-    for (String id : List.of("S01", "Müller, Ada", "s02", "s03", "s04")) {
-      allowed.put(id, List.of("TestBasic4A"));
-    }
-    Plan plan = Samples.allowing(requested, allowed);
-    WORDING.assertMatches(
-        "unknown IDs",
-        String.join("\n", new ClassOutputs(out).unknownIdNotes(plan, List.of("s03"))));
-  }
+  void fixingATestRepeatsOnlyItsRuns() throws Exception {
+    GradeCommand.onBuiltKit(() -> change("TestBasic4A"));
+    Path roster = Files.writeString(folder.resolve("roster.csv"), "ID\nada\nbob\n");
+    assertThat(grade("gradebook", out.toString(), roster.toString()).combined())
+        .contains("have changed since the class was graded")
+        .endsWith("status 1");
 
-  private record Chosen(Plan plan, String printed) {}
-
-  /** Grades only these submissions, as with --only. */
-  private Chosen choosePlan(Metadata metadata, String... chosen) throws Exception {
-    EarlierGrading earlier = EarlierGrading.forSome(out, batch(chosen), Set.of(chosen));
-    List<Plan> plan = new ArrayList<>();
-    Output output =
-        GradeCommand.captureOutput(() -> {
-          plan.add(earlier.resume(requested, Path.of("my.json"), metadata, testList));
-          return 0;
-        });
-    return new Chosen(plan.getFirst(), output.err());
-  }
-
-  private void gradeAll(Metadata metadata, String... ids) throws IOException {
-    EarlierGrading.forAll(out, batch(ids))
-        .resume(requested, Path.of("my.json"), metadata, testList);
-  }
-
-  private static Map<String, Owner> batch(String... ids) {
-    return Stream.of(ids).collect(Collectors.toMap(id -> id, id -> new Owner(id, "")));
+    assertThat(regrade()).containsExactly("TestBasic4A");
   }
 
   @Test
-  void anAppealUsesTheStoredPlan() throws Exception {
-    Chosen appeal = choosePlan(METADATA, "s01");
-    assertThat(appeal.plan()).isEqualTo(stored);
-    assertWording("an appeal", appeal.printed());
+  void fixingAnotherLabsTestChangesNobodysGrade() throws Exception {
+    GradeCommand.onBuiltKit(() -> change("TestInitQuery5A"));
+    assertThat(run("--only=bob").status()).isZero();
+    assertThat(result("ada").points()).hasValue(10);
+
+    assertThat(regrade()).isEmpty();
+  }
+
+  private boolean change(String test) throws IOException {
+    scripted.changeTest(test, folder.resolve("kit"));
+    return true;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'\"isolation\": \"none\"', '\"isolation\": \"uid\"'",
+    "'\"seeds\"', '\"limits\": {\"heapMb\": 512}, \"seeds\"'",
+    "'\"seeds\"', '\"given\": [\"raft\"], \"seeds\"'"
+  })
+  void aSettingThatRunsDependOnInvalidatesThem(String text, String replacement) throws Exception {
+    edit(folder.resolve("plan.json"), text, replacement);
+    assertThat(merge().out()).contains("2 incomplete");
   }
 
   @Test
-  void regradingEveryoneReplacesThePlanWithANotice() throws Exception {
-    Chosen whole = choosePlan(METADATA, "s01", "s02");
-    assertThat(whole.plan()).isEqualTo(requested);
-    assertWording("a new plan", whole.printed());
-    assertThat(choosePlan(METADATA, "s01", "s02").printed()).isEmpty();
-    assertThat(choosePlan(METADATA, "s01").printed()).isEmpty();
+  void saysHowThePlanHasChanged() throws Exception {
+    edit(folder.resolve("plan.json"), "\"points\": 6", "\"points\": 16");
+    assertWording("a new plan", merge().err());
+    assertThat(merge().err()).isEmpty();
   }
 
   @Test
-  void aRefusedBatchChangesNothing() throws Exception {
-    assertThatThrownBy(() -> gradeAll(new Metadata("new", "key"), "s03"))
-        .isInstanceOf(UsageException.class);
-    assertThat(out.readMetadata()).isEqualTo(METADATA);
-    assertThat(out.readPlan(testList)).isEqualTo(stored);
+  void mentionsAnUpdateOfTheJdk() throws Exception {
+    edit(out.resolve("grading.json"), Runtime.version().toString(), "25.0.0+1");
+    assertWording("a JDK update", run().err().replace(Runtime.version().toString(), "NOW"));
   }
 
   @Test
-  void namesTheJdkIfThatHasChanged() throws Exception {
-    out.initialize(requested, new Metadata("kit", "key", null, "25.0.1+8", KitVersion.ofTests()));
-    assertWording(
-        "a JDK update",
-        choosePlan(new Metadata("kit", "key", null, "25.0.2+10", KitVersion.ofTests()), "s03")
-            .printed());
-    assertThatThrownBy(() ->
-            choosePlan(new Metadata("new", "key", null, "26+35", KitVersion.ofTests()), "s03"))
-        .message()
-        .satisfies(message -> assertWording("a different JDK", message));
-  }
-
-  /** Late submissions can come in a folder of their own. */
-  @Test
-  void lateSubmissionsDoNotDropTheOthers() throws Exception {
-    gradeAll(METADATA, "s03");
-    assertThat(out.ids()).containsExactly("s01", "s02");
-  }
-
-  @Test
-  void anotherKitNeedsTheWholeClass() {
-    assertThatThrownBy(() -> choosePlan(new Metadata("new", "key"), "s03"))
-        .message()
-        .satisfies(message -> assertWording("a different kit", message));
-  }
-
-  @Test
-  void aPlanWithFewerPartsNeedsTheWholeClass() {
-    requested = requested.keepingTests(test -> test.endsWith("4A"));
-    assertThatThrownBy(() -> choosePlan(METADATA, "s01"))
-        .message()
-        .satisfies(message -> assertWording("fewer parts", message));
+  void suggestsCorrectionsForUnknownIds() throws Exception {
+    ScriptedUploads.write(submissions, "Müller, Bo_7_assignsubmission_file", CORRECT, 0);
+    run();
+    edit(
+        folder.resolve("plan.json"),
+        "\"seeds\"",
+        "\"allowed\": {\"ADA\": [], \"bob\": [], \"Müller, Bo\": [], \"zed\": []}, \"seeds\"");
+    merge();
+    assertWording("unknown IDs", merge().err());
   }
 
   private void assertWording(String key, String text) {
-    WORDING.assertMatches(key, text.replace(folder.toString(), "OUT"));
+    WORDING.assertMatches(key, text.replace(folder.toString(), "FOLDER"));
   }
 }

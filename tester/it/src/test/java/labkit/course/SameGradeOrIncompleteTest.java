@@ -23,10 +23,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import labkit.MoreOf;
-import labkit.course.uploads.SampleUploads;
+import labkit.ProjectLayout;
+import labkit.course.intake.Batch;
+import labkit.course.intake.BatchReader;
 import labkit.files.FileTree;
 import labkit.grader.GradingSettings;
 import labkit.grader.Reply;
+import labkit.grader.ResultsFolder;
 import labkit.grader.SampleSettings;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.ScriptedMachine.Run;
@@ -77,14 +80,14 @@ class SameGradeOrIncompleteTest {
   private Path folder;
   private SampleSettings samples;
   private Plan plan;
-  private List<Submission> submissions;
+  private Path submissions;
   private Path healthy;
 
   /** The class after {@code flaky} has fixed its bug, and its results on a healthy machine. */
-  private List<Submission> resubmitted;
+  private Path resubmitted;
 
   private Path healthyResubmitted;
-  private volatile List<Submission> lastImported;
+  private volatile Path lastImported;
 
   @BeforeAll
   void gradeOnAHealthyMachine(@TempDir Path temporary) throws Exception {
@@ -94,7 +97,7 @@ class SameGradeOrIncompleteTest {
     for (String id : IDS) {
       GradingTestBase.writeStubs(folder.resolve("class").resolve(id), "raft", "rsm");
     }
-    submissions = SampleUploads.readAll(folder.resolve("class"));
+    submissions = folder.resolve("class");
     healthy = folder.resolve("healthy");
     grade(healthy, healthyMachine(), 1, Optional.empty());
 
@@ -102,8 +105,9 @@ class SameGradeOrIncompleteTest {
     assertThat(expected("flaky").points().orElseThrow()).isStrictlyBetween(0.0, 10.0);
     assertThat(expected("crashes").points().orElseThrow()).isStrictlyBetween(0.0, 10.0);
 
-    Files.writeString(folder.resolve("class/flaky").resolve(FIX), "package raft; class Fix {}");
-    resubmitted = SampleUploads.readAll(folder.resolve("class"));
+    resubmitted = folder.resolve("late");
+    FileTree.copy(submissions, resubmitted);
+    Files.writeString(resubmitted.resolve("flaky").resolve(FIX), "package raft; class Fix {}");
     healthyResubmitted = folder.resolve("resubmitted");
     GradingSettings settings =
         samples.create(plan, Files.createDirectories(healthyResubmitted), healthyMachine());
@@ -133,7 +137,7 @@ class SameGradeOrIncompleteTest {
         ScriptedMachine machine =
             random.nextBoolean() ? healthyMachine() : new FaultyScript(random.nextLong()).install();
         GradingSettings settings = samples.create(plan, out, machine);
-        List<Submission> batch = random.nextBoolean() ? submissions : resubmitted;
+        Path batch = random.nextBoolean() ? submissions : resubmitted;
         int threads = random.nextInt(1, 4);
         long delayNanos = random.nextInt(150_000_000);
         graders.add(() -> {
@@ -167,16 +171,29 @@ class SameGradeOrIncompleteTest {
     return 0;
   }
 
-  private int importAndGrade(GradingSettings settings, List<Submission> batch, int threads)
-      throws Exception {
-    settings
-        .resultsFolder()
+  private int importAndGrade(GradingSettings settings, Path batch, int threads) throws Exception {
+    return Grading.run(settings, importOnly(batch, settings), threads, Optional.empty())
+        .orElseThrow()
+        .exitStatus();
+  }
+
+  /** Makes this the only batch that counts. */
+  private List<Submission> importOnly(Path source, GradingSettings settings) throws IOException {
+    ResultsFolder results = settings.resultsFolder();
+    return results
         .locks()
-        .run(() -> {
-          new PendingGrades(settings).record(batch);
-          lastImported = batch;
+        .call(() -> {
+          Worklist work = new Worklist(settings);
+          try (Batch batch = new Batch(ProjectLayout.CURRENT, source)) {
+            for (String id : IDS) {
+              new BatchReader(batch, results)
+                  .deliver(id, plan, settings.testList(), /* replacesEarlier= */ true);
+              work.add(id);
+            }
+          }
+          lastImported = source;
+          return work.submissions();
         });
-    return Grading.run(settings, batch, threads, Optional.empty()).orElseThrow().exitStatus();
   }
 
   @Test
@@ -193,7 +210,7 @@ class SameGradeOrIncompleteTest {
     int lastLineBytes = Files.readAllLines(journal).getLast().length() + 1;
     for (int lost = 0; lost <= lastLineBytes + 2; lost++) {
       Files.write(journal, Arrays.copyOf(whole, whole.length - lost));
-      SubmissionResult result = settings.calculator().compute(intake);
+      SubmissionResult result = settings.calculator().earned(intake).result();
       if (lost <= 1) { // at most the line break
         assertThat(result.withoutCost()).isEqualTo(expected);
       } else {
@@ -231,8 +248,8 @@ class SameGradeOrIncompleteTest {
   private void assertThatGradingResumes(Path out, long seed) throws Exception {
     GradingSettings settings = grade(out, healthyMachine(), 2, Optional.empty());
     assertThat(storedResults(out)).as("seed %d", seed).isEqualTo(storedResults(healthy));
-    for (Submission submission : submissions) {
-      assertThat(settings.calculator().journal(submission.id(), submission.hash()).all())
+    for (String id : IDS) {
+      assertThat(settings.calculator().journal(id, expected(id).submissionHash()).all())
           .extracting(StoredRun::key)
           .as("seed %d: no completed run is repeated", seed)
           .doesNotHaveDuplicates();
@@ -327,7 +344,7 @@ class SameGradeOrIncompleteTest {
     GradingSettings settings = samples.create(plan, Files.createDirectories(out), machine);
     String errors =
         GradeCommand.captureOutput(
-                () -> Grading.run(settings, submissions, threads, limit).orElseThrow().exitStatus())
+                () -> Grading.run(settings, importOnly(submissions, settings), threads, limit).orElseThrow().exitStatus())
             .err();
     assertThat(errors.lines().filter(line -> line.contains("rerun the same command")))
         .allMatch(line -> line.startsWith("the grader is interrupted;"));

@@ -49,7 +49,9 @@ final class ScriptedUploads {
     }
     try {
       Path source = run.classes().resolve("../../src/raft/Raft.java").normalize();
-      return Files.readString(source).contains(BUGGY) ? Reply.failure("no leader") : Reply.PASS;
+      return Files.notExists(source) || Files.readString(source).contains(BUGGY)
+          ? Reply.failure("no leader")
+          : Reply.PASS;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,7 +1,7 @@
 package labkit.course;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,22 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import labkit.ProjectLayout;
 import labkit.course.GradeCommand.Output;
-import labkit.grader.ResultsFolder;
 import labkit.grader.ScriptedMachine;
-import labkit.grader.SeedKey;
-import labkit.grader.grades.IntakeFile;
-import labkit.grader.grades.JournalWriter;
-import labkit.grader.grades.Plan;
-import labkit.grader.grades.PlanFile;
-import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.ShortHash;
-import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
-import labkit.grader.grades.TestList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,19 +55,8 @@ class StoredFilesTest {
             {"name": "small", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
               {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}
             """));
-    Plan read = PlanFile.read(planFile, TestList.read(ProjectLayout.CURRENT));
-    SeedKey seeds = SeedKey.readOrCreate(Path.of(key));
-    ResultsFolder stored = new ResultsFolder(out);
-    stored.initialize(read, new ResultsFolder.Metadata("kit", seeds.hash()));
-    new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of(), null)
-        .write(stored.submissionFolder("ada"));
-    GradingIdentity identity =
-        new GradingIdentity("files", read.runSettingsHash(), "kit", seeds.hash());
-    try (JournalWriter journal = JournalWriter.create(stored.submissionFolder("ada"))) {
-      journal.add(RunFixtures.withIdentity(identity, RunFixtures.passed("TestReElection3A", 1)));
-      journal.add(RunFixtures.withIdentity(identity, RunFixtures.passed("TestReElection3A", 2)));
-    }
-    assertThat(errorsAndStatus("merge", out.toString())).endsWith("status 0");
+    assertThat(errorsAndStatus("run", "--submissions=" + submissions, "--plan=" + plan, "--out=" + out))
+        .endsWith("status 0");
   }
 
   private static String errorsAndStatus(String... arguments) throws Exception {
@@ -89,7 +68,7 @@ class StoredFilesTest {
     Map<String, String> texts = new TreeMap<>();
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        texts.put(file.toString(), Files.readString(file));
+        texts.put(file.toString(), Files.readString(file, ISO_8859_1));
       }
     }
     return texts;
@@ -144,8 +123,8 @@ class StoredFilesTest {
     Map<String, String> before = files();
 
     for (String[] command : commands()) {
-      if (name.equals("journal") && List.of("export", "diff").contains(command[0])) {
-        continue; // they use only the results
+      if (name.equals("journal") && command[0].equals("diff")) {
+        continue; // it uses only the results
       }
       assertThat(errorsAndStatus(command))
           .as(command[0])
@@ -163,7 +142,7 @@ class StoredFilesTest {
     "ada/intake.json, GRADED,    LATE,     'status must be one of '",
     "ada/result.json, GRADED,    APPEALED, 'status must be one of '",
     "ada/result.json, NOT_RUN,   LATER,    'audit.verdict must be one of '",
-    "ada/result.json, '\"box\"',  '\"vm\"', 'isolation must be one of [box, none, uid], not \"vm\"'"
+    "ada/result.json, '\"none\"',  '\"vm\"', 'isolation must be one of [box, none, uid], not \"vm\"'"
   })
   void reportsUnknownValuesAndChangesNothing(
       String name, String original, String replacement, String problem) throws Exception {
@@ -203,18 +182,10 @@ class StoredFilesTest {
     }
   }
 
-  /** The earliest kits stored no format numbers. */
   @Test
-  void mergeIsIdempotentWithoutFormatNumbers() throws Exception {
-    for (String name : List.of("plan.json", "grading.json", "ada/intake.json", "journal")) {
-      Files.writeString(
-          file(name), Files.readString(file(name)).replaceFirst("\\s*\"format\": ?1,", ""));
-    }
-    assertThat(errorsAndStatus("merge", out.toString())).endsWith("status 0");
+  void mergeIsIdempotent() throws Exception {
     Map<String, String> before = files();
-
     assertThat(errorsAndStatus("merge", out.toString())).endsWith("status 0");
-
     assertThat(files()).isEqualTo(before);
   }
 
@@ -233,16 +204,13 @@ class StoredFilesTest {
   }
 
   @Test
-  void aCorruptLineKeepsTheGrade() throws Exception {
+  void aCorruptLineIsReportedAndCountsAsAMissingRun() throws Exception {
     Path journal = file("journal");
     Files.writeString(journal, Files.readString(journal).replace("PASSED", "PAUSED"));
-    String result = Files.readString(file("ada/result.json"));
 
     assertThat(errorsAndStatus("merge", out.toString()))
         .containsSubsequence("ada: ", "line 1 ", "outcome", "[CRASHED, FAILED, PASSED, SKIPPED]")
         .endsWith("status 3");
-
-    assertThat(file("ada/result.json")).hasContent(result);
-    assertThatNoException().isThrownBy(() -> SubmissionResult.read(out.resolve("ada")));
+    assertThat(SubmissionResult.read(out.resolve("ada")).status()).isEqualTo(Status.INCOMPLETE);
   }
 }

@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import labkit.course.gradebook.Sheet.Row;
 import labkit.course.gradebook.StoredSubmission.Author;
+import labkit.course.sheets.Sheet;
+import labkit.course.sheets.Sheet.Row;
 import labkit.course.uploads.NameHints;
 import org.apache.commons.lang3.StringUtils;
 

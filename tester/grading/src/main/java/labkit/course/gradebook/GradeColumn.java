@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.UsageException;
+import labkit.course.sheets.Sheet;
 import labkit.grader.grades.SubmissionResult;
 import org.apache.commons.lang3.StringUtils;
 

@@ -14,29 +14,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.KitVersion;
 import labkit.UsageException;
 import labkit.course.gradebook.GradebookFindings.Kind;
 import labkit.course.gradebook.OutputFiles.Output;
-import labkit.course.gradebook.Sheet.Row;
 import labkit.course.reports.ClassReport;
 import labkit.course.reports.Exports;
 import labkit.course.reports.SubmissionLink;
 import labkit.course.results.ClassResults;
+import labkit.course.sheets.Sheet;
+import labkit.course.sheets.Sheet.Row;
 import labkit.events.Plurals;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.Plan;
-import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
 import labkit.packaging.Archive;
 import org.apache.commons.io.function.IOFunction;
+import org.apache.commons.io.function.IOSupplier;
 import org.apache.commons.lang3.StringUtils;
 
 /** Writes the grades in a form that the instructor's gradebook imports, and zips the feedback. */
@@ -86,17 +86,10 @@ public final class GradebookExport {
    *     is written
    */
   public static GradebookFindings write(
-      Path resultsFolder, Path file, GradebookOptions options, TestList testList)
+      ClassResults all, Plan plan, TestList testList, Path file, GradebookOptions options)
       throws IOException {
-    String idColumn = options.idColumn();
-    Predicate<String> isIdHeading =
-        idColumn == null ? IdIndex::isIdHeading : Sheet.normalize(idColumn)::equalsIgnoreCase;
-    Sheet sheet = new Sheet(file, isIdHeading);
-    if (sheet.body().isEmpty()) {
-      throw sheet.error("there are no students below the header; download the file again");
-    }
-    ClassResults all = ClassResults.read(resultsFolder);
-    Plan plan = PlanFile.readUnchecked(resultsFolder.resolve(PlanFile.NAME));
+    Sheet sheet = IdIndex.readSheet(file, options.idColumn());
+    Path resultsFolder = all.resultsFolder();
     List<StoredSubmission> submissions = StoredSubmission.readAll(all, plan);
     if (submissions.isEmpty()) {
       throw new UsageException(resultsFolder + " has no submissions; grade the class first");
@@ -134,11 +127,7 @@ public final class GradebookExport {
   private Map<Row, List<StoredSubmission>> match(List<StoredSubmission> submissions) {
     Map<Row, List<StoredSubmission>> byStudent = new HashMap<>();
     for (StoredSubmission submission : submissions) {
-      Match match =
-          submission
-              .upload()
-              .map(upload -> layout.match(submission.id(), upload))
-              .orElseGet(() -> layout.authors.match(submission));
+      Match match = layout.match(submission);
       match.doubts().forEach(doubt -> addDoubt(submission, doubt));
       match
           .students()
@@ -184,8 +173,10 @@ public final class GradebookExport {
     if (result.status() == Status.GRADED) {
       fillIn(student, layout.gradeColumn.scale(result));
       if (!result.isDecided()) {
-        submission.earlierUploadNote().ifPresent(note -> addDoubt(submission, note));
+        submission.doubts().forEach(doubt -> addDoubt(submission, doubt));
       }
+    } else if (result.lacksOnlyPoints()) {
+      leaveOut(student, result.why().getFirst() + "; enter the points with build/grade points");
     } else {
       leaveOut(
           student,
@@ -263,7 +254,7 @@ public final class GradebookExport {
   private void listEdits(ClassResults all, TestList testList) throws IOException {
     for (Exports.Format format : Exports.Format.TABLES) {
       for (Map.Entry<Path, String> table : Exports.tables(format, all).entrySet()) {
-        listIfEdited(all.resultsFolder(), table.getKey(), table.getValue());
+        listIfEdited(all.resultsFolder(), table.getKey(), table::getValue);
       }
     }
     IOFunction<SubmissionResult, String> pages = ClassReport.feedback(all, testList, it -> it);
@@ -271,7 +262,7 @@ public final class GradebookExport {
     for (SubmissionResult result : all.results()) {
       Path row = all.folder(result);
       if (new GraderFiles(row).hasChecksums() || KitVersion.number().equals(result.kitVersion())) {
-        listIfEdited(row, row.resolve(SubmissionLink.FEEDBACK_PAGE), pages.apply(result));
+        listIfEdited(row, row.resolve(SubmissionLink.FEEDBACK_PAGE), () -> pages.apply(result));
       } else {
         hasUncheckedPages = true;
       }
@@ -283,8 +274,8 @@ public final class GradebookExport {
     }
   }
 
-  private void listIfEdited(Path folder, Path file, String expected) throws IOException {
-    if (new GraderFiles(folder).isEdited(file) && !GraderFiles.holds(file, expected)) {
+  private void listIfEdited(Path folder, Path file, IOSupplier<String> expected) throws IOException {
+    if (new GraderFiles(folder).isEdited(file) && !GraderFiles.holds(file, expected.get())) {
       findings.add(Kind.UNUSED_EDIT, file.toString());
     }
   }
@@ -340,6 +331,12 @@ public final class GradebookExport {
       findings.addSummary("Feedback to send yourself: " + files.path(Output.MANUAL_FEEDBACK));
     }
     files.write(contents);
-    sent.save(files.path(Output.GRADES));
+    if (Files.isWritable(files.resultsFolder())) {
+      sent.save(files.path(Output.GRADES));
+    } else {
+      findings.addSummary(
+          "%s is read-only, so a later export will take these grades for someone's own, and leave them alone."
+              .formatted(files.resultsFolder()));
+    }
   }
 }

@@ -1,5 +1,7 @@
 package labkit.course.gradebook;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,9 +12,11 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.course.gradebook.Sheet.Row;
+import labkit.course.sheets.Sheet;
+import labkit.course.sheets.Sheet.Row;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Strings;
+import org.jspecify.annotations.Nullable;
 
 /** Finds a sheet's rows by the IDs in some of its columns. */
 final class IdIndex {
@@ -38,6 +42,18 @@ final class IdIndex {
 
   static boolean isIdHeading(String heading) {
     return HEADING.matcher(heading.toLowerCase(Locale.ROOT).replaceAll("[ _.-]", "")).matches();
+  }
+
+  /** Reads a file with a row for each student. {@code idColumn} is null unless the user names it. */
+  static Sheet readSheet(Path file, @Nullable String idColumn) throws IOException {
+    Sheet sheet =
+        new Sheet(
+            file,
+            idColumn == null ? IdIndex::isIdHeading : Sheet.normalize(idColumn)::equalsIgnoreCase);
+    if (sheet.body().isEmpty()) {
+      throw sheet.error("there are no students below the header; download the file again");
+    }
+    return sheet;
   }
 
   /** Indexes columns in which students may share a value, such as a placeholder for an address. */

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import labkit.course.gradebook.Sheet.Row;
+import labkit.course.sheets.Sheet;
+import labkit.course.sheets.Sheet.Row;
 import labkit.course.uploads.LmsFileName;
 import org.apache.commons.lang3.StringUtils;
 
@@ -53,6 +54,13 @@ abstract sealed class Layout permits CanvasGradebook, MoodleWorksheet, PlainRost
 
   /** Finds the students of an upload that an LMS has numbered; NONE if it is not known which. */
   abstract Match match(String submissionId, LmsFileName upload);
+
+  final Match match(StoredSubmission submission) {
+    return submission
+        .upload()
+        .map(upload -> match(submission.id(), upload))
+        .orElseGet(() -> authors.match(submission));
+  }
 
   /** Whether the LMS would ignore a new grade for this student. */
   boolean isLocked(Row student) {

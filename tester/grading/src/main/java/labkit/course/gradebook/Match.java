@@ -2,7 +2,7 @@ package labkit.course.gradebook;
 
 import java.util.List;
 import java.util.stream.Stream;
-import labkit.course.gradebook.Sheet.Row;
+import labkit.course.sheets.Sheet.Row;
 
 /**
  * The students whose work a submission is.

@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.course.gradebook.Sheet.Row;
+import labkit.course.sheets.Sheet;
+import labkit.course.sheets.Sheet.Row;
 
 /**
  * Reads a worksheet's column "Grade can be changed", which is in the instructor's language. Moodle

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import labkit.UsageException;
 import labkit.files.GeneratedFolder;
+import labkit.grader.GitIgnore;
 import org.apache.commons.io.FilenameUtils;
 
 /** The files that go beside the instructor's file. None replaces a file that a person changed. */
@@ -26,7 +28,7 @@ record OutputFiles(Path resultsFolder, Path input) {
     }
   }
 
-  /** In the results folder, so that no hidden file is left among the instructor's downloads. */
+  /** In the results folder if possible, to leave no hidden file among the instructor's downloads. */
   private static final String CHECKSUM_FOLDER = ".gradebook";
 
   Path path(Output output) {
@@ -36,7 +38,8 @@ record OutputFiles(Path resultsFolder, Path input) {
 
   /** Writes these outputs and deletes stale ones. Changes nothing if any of them was edited. */
   void write(Map<Output, byte[]> contents) throws IOException {
-    Path checksums = Files.createDirectories(resultsFolder.resolve(CHECKSUM_FOLDER));
+    Path home = Files.isWritable(resultsFolder) ? resultsFolder : realPath(Output.GRADES).resolveSibling("");
+    Path checksums = Files.createDirectories(home.resolve(CHECKSUM_FOLDER));
     GeneratedFolder generated = GeneratedFolder.open(checksums.toRealPath());
     List<Output> inTheWay = new ArrayList<>();
     for (Output output : Output.values()) {
@@ -52,10 +55,20 @@ record OutputFiles(Path resultsFolder, Path input) {
       byte[] bytes = contents.get(output);
       if (bytes == null) {
         Files.deleteIfExists(path(output));
-      } else if (!generated.tryWrite(realPath(output), bytes)) {
+      continue;
+      }
+      if (isInRepository()) {
+        GitIgnore.add(realPath(output));
+      }
+      if (!generated.tryWrite(realPath(output), bytes)) {
         throw refusal(List.of(output));
       }
     }
+  }
+
+  private boolean isInRepository() throws IOException {
+    return Stream.iterate(realPath(Output.GRADES), Objects::nonNull, Path::getParent)
+        .anyMatch(path -> Files.exists(path.resolveSibling(".git")));
   }
 
   /** A checksum covers the file's path, which must not depend on how the user spelled it. */

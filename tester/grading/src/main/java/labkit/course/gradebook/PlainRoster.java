@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import labkit.course.gradebook.PersonName.Fit;
-import labkit.course.gradebook.Sheet.Row;
+import labkit.course.sheets.Sheet;
+import labkit.course.sheets.Sheet.Row;
 import labkit.course.uploads.LmsFileName;
 import org.apache.commons.lang3.Strings;
 

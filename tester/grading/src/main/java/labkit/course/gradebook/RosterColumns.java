@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import labkit.UsageException;
-import labkit.course.gradebook.Sheet.Row;
+import labkit.course.sheets.Sheet;
+import labkit.course.sheets.Sheet.Row;
 
 /** Finds or adds the column for the grades in a {@link PlainRoster}, and works out its scale. */
 final class RosterColumns {

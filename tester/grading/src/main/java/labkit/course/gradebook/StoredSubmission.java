@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import labkit.course.results.ClassResults;
 import labkit.course.uploads.LmsFileName;
 import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.GradedCommit;
+import labkit.grader.grades.GradedCommit.Basis;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.RosterFile;
@@ -32,7 +34,7 @@ import org.apache.commons.lang3.StringUtils;
  * @param upload empty unless an LMS identified the author by a number of its own, which means
  *     nothing in another system
  * @param authors what identifies the students if there is no such number
- * @param earlierUploadNote present if the student's last attempt is not the one that was graded
+ * @param doubts reasons why the graded code may not be the student's last
  */
 record StoredSubmission(
     String id,
@@ -40,7 +42,7 @@ record StoredSubmission(
     boolean followsPlan,
     Optional<LmsFileName> upload,
     List<Author> authors,
-    Optional<String> earlierUploadNote) {
+    List<String> doubts) {
 
   /**
    * One student.
@@ -69,19 +71,28 @@ record StoredSubmission(
       String id = each.getKey();
       Path folder = all.resultsFolder().resolve(id);
       Owner owner = owners.getOrDefault(id, new Owner(id, ""));
+      // Only a result that was not computed just now can be for other code or another plan.
       Optional<String> files = IntakeFile.read(folder).map(IntakeFile::submissionHash);
       Optional<SubmissionResult> current =
-          each.getValue().filter(result -> files.equals(Optional.of(result.submissionHash())));
+          each.getValue()
+              .filter(result -> all.isComputed() || files.equals(Optional.of(result.submissionHash())));
       submissions.add(
           new StoredSubmission(
               id,
               current,
-              current.isPresent() && current.get().follows(plan, folder),
+              current.isPresent() && (all.isComputed() || current.get().follows(plan, folder)),
               numberedUpload(folder, owner),
               authors(folder, owner),
-              AboutFile.read(folder).flatMap(AboutFile::earlierUploadNote)));
+              AboutFile.read(folder).map(StoredSubmission::doubtsIn).orElse(List.of())));
     }
     return submissions;
+  }
+
+  private static List<String> doubtsIn(AboutFile about) {
+    GradedCommit commit = about.commit();
+    return commit != null && commit.basis() == Basis.PROVISIONAL
+        ? List.of("the repository has not been collected since its deadline")
+        : about.earlierUploadNote().stream().toList();
   }
 
   private static Optional<LmsFileName> numberedUpload(Path folder, Owner owner) throws IOException {

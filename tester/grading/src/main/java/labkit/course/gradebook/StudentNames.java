@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.course.gradebook.PersonName.Fit;
-import labkit.course.gradebook.Sheet.Row;
+import labkit.course.sheets.Sheet;
+import labkit.course.sheets.Sheet.Row;
 import labkit.course.uploads.NameHints;
 
 /**

@@ -1,10 +1,10 @@
 /**
- * Divides an export from a learning management system (LMS) into submissions.
+ * Turns an export from a learning management system (LMS) into facts, and facts into submissions.
  *
- * <p>Start with {@link labkit.course.intake.BatchReader}. {@code SubmissionsFolder} lists the
- * uploads, {@link labkit.course.intake.Batch} groups them by student, and the {@link
- * labkit.course.intake.Roster} finds each student's row in existing results. {@code LabFilter} sets
- * aside the uploads for other labs, and {@link labkit.grader.submissions} reads the rest.
+ * <p>{@link labkit.course.intake.Batch} groups an export's uploads by student, the {@link
+ * labkit.course.intake.Roster} finds each student's row, and {@link
+ * labkit.course.intake.BatchReader} records a {@link labkit.course.intake.Delivery} there. {@link
+ * labkit.course.intake.RowReader} works out which code counts.
  */
 @NullMarked
 package labkit.course.intake;

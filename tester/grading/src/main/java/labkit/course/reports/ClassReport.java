@@ -76,9 +76,9 @@ public final class ClassReport {
   }
 
   /** The report shows the notes, which are about waivers that match no submission. */
-  public static void write(Path resultsFolder, TestList testList, List<String> waiverNotes)
+  public static void write(ClassResults all, TestList testList, List<String> waiverNotes)
       throws IOException {
-    ClassResults all = ClassResults.read(resultsFolder);
+    Path resultsFolder = all.resultsFolder();
     MissingParts missingParts = new MissingParts(all, testList);
     IOFunction<SubmissionResult, String> pages =
         feedback(all, testList, missingParts, UnaryOperator.identity());

@@ -21,6 +21,7 @@ import labkit.course.results.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.ByHand;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestResult;
@@ -276,7 +277,7 @@ public record ClassView(
           }
           case REFUSED -> "refused";
           case NOT_COMPILED -> "does not compile";
-          case REVIEW -> "needs review";
+          case REVIEW -> result.lacksOnlyPoints() ? "needs points" : "needs review";
           case INCOMPLETE -> "incomplete";
         };
     return new ScoreRow(
@@ -288,7 +289,8 @@ public record ClassView(
 
   private static Cell cell(SubmissionResult result, String partName) {
     return result.parts().stream()
-        .filter(part -> part.name().equals(partName) && !result.tests().isEmpty())
+        .filter(part -> part.name().equals(partName))
+        .filter(part -> part.byHand() == null ? !result.tests().isEmpty() : part.byHand() == ByHand.GRADED)
         .findFirst()
         .map(part ->
             new Cell(
@@ -300,33 +302,39 @@ public record ClassView(
   // ---- Cost
 
   /**
-   * The CPU time of the simulated runs, which is all that the results record. The minutes are per
+   * The CPU time of the simulated runs, which is all that the results record. The mean is per
    * submission that was run.
    *
    * @param slowest null if nothing was run
    */
   public record Cost(
       int runs,
-      double cpuHours,
-      double meanMinutes,
-      @Nullable SubmissionLink slowest,
-      double slowestMinutes) {}
+      String total, String mean, @Nullable SubmissionLink slowest, String longest) {}
 
   public Cost cost() {
     List<SubmissionResult> results =
         all.results().stream().filter(result -> result.cost().runs() > 0).toList();
     if (results.isEmpty()) {
-      return new Cost(0, 0, 0, null, 0);
+      return new Cost(0, "", "", null, "");
     }
     double seconds = results.stream().mapToDouble(result -> result.cost().cpuSeconds()).sum();
     SubmissionResult slowest =
         Collections.max(results, Comparator.comparingDouble(result -> result.cost().cpuSeconds()));
     return new Cost(
         results.stream().mapToInt(result -> result.cost().runs()).sum(),
-        seconds / 3600,
-        seconds / 60 / results.size(),
+        cpuTime(seconds),
+        cpuTime(seconds / results.size()),
         link(slowest),
-        slowest.cost().cpuSeconds() / 60);
+        cpuTime(slowest.cost().cpuSeconds()));
+  }
+
+  private static String cpuTime(double seconds) {
+    if (seconds < 120) {
+      return PlainText.formatNumber(seconds, 1) + " s";
+    }
+    return seconds < 7200
+        ? PlainText.formatNumber(seconds / 60, 0) + " min"
+        : PlainText.formatNumber(seconds / 3600, 1) + " h";
   }
 
   /** How to get the tests that made these grades, if they are not this kit's; otherwise empty. */

@@ -13,6 +13,7 @@ import labkit.grader.grades.SkippedRuns;
 import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.ByHand;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
@@ -74,7 +75,8 @@ final class CsvTables {
 
   private static Object partPoints(SubmissionResult result, String part) {
     return result.parts().stream()
-        .filter(each -> each.name().equals(part) && result.points().isPresent())
+        .filter(each -> each.name().equals(part) && each.byHand() != ByHand.PENDING)
+        .filter(_ -> result.points().isPresent() || result.lacksOnlyPoints())
         .findFirst()
         .<Object>map(PartResult::points)
         .orElse("");
@@ -169,6 +171,19 @@ final class CsvTables {
       }
     }
     List<String> header = List.of("id", "test", "part", "runs", "run", "reason");
+    return rows.isEmpty() ? "" : table(header, rows);
+  }
+
+  /** One row per submission that was collected from a repository; empty if there are none. */
+  static String commits(ClassResults all) throws IOException {
+    List<List<Object>> rows = new ArrayList<>();
+    for (SubmissionResult result : all.results()) {
+      all.readAboutFile(result)
+          .map(AboutFile::commit)
+          .ifPresent(it ->
+              rows.add(List.of(result.id(), it.id(), it.date(), it.firstSeen(), it.deadline(), it.basis())));
+    }
+    List<String> header = List.of("id", "commit", "date", "first_seen", "deadline", "basis");
     return rows.isEmpty() ? "" : table(header, rows);
   }
 

@@ -39,7 +39,8 @@ public final class Exports {
           new Table("tests", CsvTables::tests),
           new Table("submissions", CsvTables::submissions),
           new Table("students", CsvTables::students),
-          new Table("skipped", CsvTables::skipped));
+          new Table("skipped", CsvTables::skipped),
+          new Table("commits", CsvTables::commits));
 
   private Exports() {}
 
@@ -78,17 +79,14 @@ public final class Exports {
   }
 
   /**
-   * Writes the class's tables to {@code out}, the results folder, or one file per submission to
-   * {@code OUT/ID/exports}. Returns a note for each submission that could not be exported.
+   * Writes the class's tables to the results folder, or one file per submission to {@code
+   * OUT/ID/exports}. Returns a note for each submission that could not be exported.
+   *
+   * @param visibility matters only to Gradescope
    */
-  public static List<String> write(Format format, Path out) throws IOException {
-    return write(format, out, Visibility.VISIBLE);
-  }
-
-  /** The same, with a visibility for Gradescope. */
-  public static List<String> write(Format format, Path out, Visibility visibility)
+  public static List<String> write(Format format, ClassResults all, Visibility visibility)
       throws IOException {
-    ClassResults all = ClassResults.read(out);
+    Path out = all.resultsFolder();
     List<String> notes = new ArrayList<>();
     all.missing().forEach(missing -> notes.add(missing.id() + ": " + missing.reason()));
     if (Format.TABLES.contains(format)) {
@@ -120,7 +118,8 @@ public final class Exports {
   }
 
   /** Updates the tables for Excel, if they have been exported and nobody has edited them. */
-  public static void refreshExcelTables(Path out) throws IOException {
+  public static void refreshExcelTables(ClassResults all) throws IOException {
+    Path out = all.resultsFolder();
     GraderFiles files = new GraderFiles(out);
     List<Path> exported = tableFiles(Format.EXCEL, out).stream().filter(Files::exists).toList();
     for (Path file : exported) {
@@ -129,7 +128,7 @@ public final class Exports {
       }
     }
     if (!exported.isEmpty()) {
-      write(Format.EXCEL, out);
+      write(Format.EXCEL, all, Visibility.VISIBLE);
     }
   }
 

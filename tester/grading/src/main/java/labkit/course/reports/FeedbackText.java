@@ -164,11 +164,11 @@ final class FeedbackText {
     return "  replay: " + Occurrence.commandOf(replay);
   }
 
-  /** The first invariant violation, with a label unless it is certain; empty if there is none. */
+  /** The first invariant violation, with a label if it is only suspected; empty if there is none. */
   static String firstViolation(String firstWrong, int maxLength) {
     StoredViolation violation = StoredViolation.decode(firstWrong);
     return PlainText.sanitizeLine(
-        violation.certainty() == Certainty.SURE ? violation.headline() : violation.title(),
+        violation.certainty() == Certainty.SUSPECTED ? violation.title() : violation.headline(),
         maxLength);
   }
 

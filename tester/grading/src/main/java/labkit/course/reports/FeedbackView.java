@@ -13,6 +13,7 @@ import labkit.grader.grades.NoteGroup;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.ByHand;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestResult;
 
@@ -50,8 +51,8 @@ public record FeedbackView(
    *
    * @param tone the theme's CSS class for the outcome: passed, failed or warning
    * @param explanation how the score was calculated; empty if there is nothing to explain
-   * @param surprising whether the part lost points although none of its tests failed, so that the
-   *     student needs the explanation to make sense of the score
+   * @param surprising whether no failed test accounts for the score, so that the student needs the
+   *     explanation to make sense of it
    */
   public record PartScore(
       String name,
@@ -62,7 +63,7 @@ public record FeedbackView(
       String explanation,
       boolean surprising) {}
 
-  /** Empty unless the submission was tested to the end. */
+  /** Only those that staff grade, unless the submission was tested to the end. */
   public List<PartScore> parts() {
     boolean wasRun = !result.tests().isEmpty() || !result.skipped().isEmpty();
     boolean hasFinishedRuns =
@@ -71,7 +72,22 @@ public record FeedbackView(
           case REVIEW -> wasRun;
           case REFUSED, NOT_COMPILED, INCOMPLETE -> false;
         };
-    return hasFinishedRuns ? result.parts().stream().map(this::partScore).toList() : List.of();
+    return result.parts().stream()
+        .filter(part -> hasFinishedRuns || part.byHand() != null)
+        .map(part -> part.byHand() == null ? partScore(part) : handScore(part))
+        .toList();
+  }
+
+  private static PartScore handScore(PartResult part) {
+    boolean isGraded = part.byHand() == ByHand.GRADED;
+    return new PartScore(
+        part.name(),
+        isGraded ? FeedbackText.formatPoints(part.points()) : "?",
+        FeedbackText.formatPoints(part.maxPoints()),
+        isGraded && part.points() >= part.maxPoints() ? "passed" : "warning",
+        isGraded ? "Graded by the course staff" : "Not graded yet",
+        isGraded ? part.why() : "",
+        /* surprising= */ true);
   }
 
   private PartScore partScore(PartResult part) {

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.course.results.ClassResults;
 import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.GradedCommit.Basis;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -23,10 +24,14 @@ public record Triage(ClassResults all, MissingParts missingParts) {
     NEEDS_REVIEW,
     NO_RESULT,
     INCOMPLETE,
+    /** Only the parts that staff grade by hand are missing. */
+    NEEDS_POINTS,
     /** The grade was computed with an earlier grading plan. */
     EARLIER_PLAN,
     /** The grade is not for the student's last attempt, which has no code. */
     EARLIER_UPLOAD,
+    /** The grade stands, but the student pushed a commit with a misleading date. */
+    BACKDATED_COMMIT,
     /** Not run, because it is unreadable or breaks a submission rule. */
     REFUSED,
     NOT_COMPILED,
@@ -53,6 +58,10 @@ public record Triage(ClassResults all, MissingParts missingParts) {
       case INCOMPLETE -> withStatus(Status.INCOMPLETE);
       case EARLIER_PLAN ->
           select(SubmissionResult::isOutdated).map(result -> entry(result, "", List.of())).toList();
+      case NEEDS_POINTS ->
+          select(SubmissionResult::lacksOnlyPoints).map(it -> entry(it, "", it.why())).toList();
+      case BACKDATED_COMMIT ->
+          select(this::hasBackdatedCommit).map(result -> entry(result, "", List.of())).toList();
       case EARLIER_UPLOAD -> withEarlierUpload();
       case REFUSED -> withStatus(Status.REFUSED);
       case NOT_COMPILED -> withStatus(Status.NOT_COMPILED);
@@ -61,9 +70,16 @@ public record Triage(ClassResults all, MissingParts missingParts) {
   }
 
   private List<Entry> withStatus(Status status) {
-    return select(result -> result.status() == status)
+    return select(result -> result.status() == status && !result.lacksOnlyPoints())
         .map(result -> entry(result, "", FeedbackText.statusReasons(result, MAX_REASON_LENGTH)))
         .toList();
+  }
+
+  private boolean hasBackdatedCommit(SubmissionResult result) {
+    return all.readAboutFile(result)
+        .map(AboutFile::commit)
+        .filter(commit -> commit.basis() == Basis.LATER_ONE_BACKDATED)
+        .isPresent();
   }
 
   private List<Entry> withEarlierUpload() {

@@ -20,9 +20,13 @@ import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestVersion;
 import org.apache.commons.io.function.Uncheck;
 
-/** All students' results, sorted by id, and the submissions that have no readable result. */
+/**
+ * All students' results, sorted by id, and the submissions that have no readable result.
+ *
+ * @param isComputed whether they follow from the current facts and plan, and were not merely read
+ */
 public record ClassResults(
-    Path resultsFolder, List<SubmissionResult> results, List<Missing> missing) {
+    Path resultsFolder, List<SubmissionResult> results, List<Missing> missing, boolean isComputed) {
 
   public ClassResults {
     results = List.copyOf(results);
@@ -64,7 +68,7 @@ public record ClassResults(
         missing.add(new Missing(id, String.valueOf(e.getMessage())));
       }
     }
-    return new ClassResults(resultsFolder, results, missing);
+    return new ClassResults(resultsFolder, results, missing, /* isComputed= */ false);
   }
 
   /** The plan without the tests that this kit lacks; empty if it is missing or damaged. */

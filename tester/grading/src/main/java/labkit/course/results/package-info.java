@@ -1,6 +1,5 @@
 /**
- * A whole class's stored results, for the reports, the gradebook and the check for copies. Start
- * with {@link labkit.course.results.ClassResults}.
+ * A class's grades, for the reports, the gradebook and the check for copies. Start with {@link labkit.course.results.Grades}.
  */
 @NullMarked
 package labkit.course.results;

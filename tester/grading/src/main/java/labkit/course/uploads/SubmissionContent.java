@@ -54,6 +54,10 @@ public final class SubmissionContent implements Closeable {
   private static final Pattern FILE_IN_PACKAGE =
       Pattern.compile("(?s)(?<root>|.*/)(?<package>[^/]+)/[^/]+");
 
+  /** What a handout has that looks like a student's archive or misnamed source. */
+  private static final Pattern HANDOUT_FILE =
+      Pattern.compile("(?s)(?:.*/)?lib/(?:tests\\.zip|starter-code/.*\\.txt)");
+
   private final Set<String> labPackages;
   private final SortedMap<String, SourceFile> sources = new TreeMap<>();
   private final SortedMap<String, SeekableByteChannel> unopenedArchives = new TreeMap<>();
@@ -117,6 +121,9 @@ public final class SubmissionContent implements Closeable {
   void add(String path, Kind kind, long modifiedMillis, IOSupplier<InputStream> opener)
       throws IOException {
     budget.countEntry(path);
+    if (HANDOUT_FILE.matcher(path).matches()) {
+      return;
+    }
     if (kind == Kind.FILE && FileNames.lastPart(path).equals(LabLabel.FILE)) {
       addLabel(path, opener);
       return;

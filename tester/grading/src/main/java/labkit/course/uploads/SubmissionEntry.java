@@ -20,10 +20,11 @@ import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.UploadContents;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.io.function.IOConsumer;
 import org.apache.commons.io.function.IOSupplier;
 
 /**
- * A file or folder in a {@link SubmissionsFolder}, typically one student's upload.
+ * A file or folder in a batch, typically one student's upload.
  *
  * @param path within the batch, as the instructor or the learning management system (LMS) wrote it
  * @param isFolder also true for a link or special file, so that it is rejected, not ignored
@@ -113,6 +114,36 @@ public record SubmissionEntry(
         reader,
         bytes,
         () -> isFolder ? allIn(name + "/", zipPath, zip, files) : List.of());
+  }
+
+  /** Receives the files of a folder that is not on disk. */
+  public interface Visitor {
+
+    void add(String path, boolean isRegularFile, IOSupplier<InputStream> bytes) throws IOException;
+  }
+
+  /** A folder that is not on disk, such as a commit's. Archives in it are not opened. */
+  public static SubmissionEntry ofSources(String name, IOConsumer<Visitor> files) {
+    Reader reader =
+        (content, _) ->
+            files.accept((path, isRegularFile, bytes) -> {
+              if (isRegularFile && !path.endsWith(".java")) {
+                content.budget().countEntry(path);
+              } else {
+                content.add(
+                    path, isRegularFile ? Kind.FILE : Kind.LINK, /* modifiedMillis= */ 0, bytes);
+              }
+            });
+    return new SubmissionEntry(
+        name,
+        /* isFolder= */ true,
+        ArchiveFormat.NONE,
+        /* isInsideZip= */ false,
+        Path.of(name),
+        /* modifiedMicros= */ 0,
+        reader,
+        InputStream::nullInputStream,
+        List::of);
   }
 
   public static List<SubmissionEntry> allIn(Path folder) throws IOException {

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.files.Sha256;
+import labkit.grader.grades.Facts;
 import labkit.grader.submissions.FileNames;
 import org.apache.commons.lang3.StringUtils;
 
@@ -21,7 +22,7 @@ public final class SubmissionNames {
 
   /** Matches the grader's own files, which sit next to the result folders named after the ids. */
   private static final Pattern RESERVED_NAME =
-      Pattern.compile(".*\\.(?:csv|html|json|jsonl|log|tmp)", Pattern.CASE_INSENSITIVE);
+      Pattern.compile(".*\\.(?:csv|html|json|jsonl|log|tmp)|" + Pattern.quote(Facts.FOLDER), Pattern.CASE_INSENSITIVE);
 
   private static final Pattern UNSAFE_CHARACTERS = Pattern.compile("[^A-Za-z0-9_]+");
   private static final Pattern WINDOWS_DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);

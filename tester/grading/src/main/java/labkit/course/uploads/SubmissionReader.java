@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.UploadHistory;
 import labkit.grader.submissions.UploadHistory.Arrival;
+import labkit.grader.submissions.Version;
 
 /**
  * Turns all of a student's uploads into one submission. It is refused if it breaks a rule, and it
@@ -27,15 +29,18 @@ import labkit.grader.submissions.UploadHistory.Arrival;
  */
 public final class SubmissionReader {
 
-  private final Submitter submitter;
+  private final Sender sender;
+  private final Arrival last;
   private final List<Arrival> uploads;
   private final ChosenFiles chosen;
   private final UnusedUploads unused;
   private final List<String> doubts;
   private final List<String> refusals;
 
-  public SubmissionReader(Submitter submitter, List<Arrival> uploads, Set<String> labPackages) {
-    this.submitter = submitter;
+  /** There must be at least one upload. */
+  public SubmissionReader(Sender sender, List<Arrival> uploads, Set<String> labPackages) {
+    this.sender = sender;
+    last = uploads.getLast();
     // A text entry matters only for which attempt is the last.
     this.uploads = uploads.stream().filter(it -> !it.contents().isTextEntry()).toList();
     chosen = new ChosenFiles(this.uploads, labPackages);
@@ -47,7 +52,7 @@ public final class SubmissionReader {
   /** Reads the submission for labs with these packages, ignoring any other batches. */
   public static Submission read(Submitter submitter, Set<String> packages) {
     List<Arrival> uploads = UploadHistory.add(List.of(), "", submitter.readUploads(packages));
-    return new SubmissionReader(submitter, uploads, packages).submission();
+    return new SubmissionReader(submitter.sender(), uploads, packages).submission();
   }
 
   /** Reads a folder or archive as a single submission. */
@@ -72,14 +77,14 @@ public final class SubmissionReader {
     Sha256 uploadHash = new Sha256();
     uploads.stream().map(it -> it.contents().hash()).distinct().sorted().forEach(uploadHash::add);
     return new Submission(
-        submitter.id(),
-        submitter.name().name(),
+        sender.id(),
+ sender.name(),
         origin(),
         Submission.inMemory(files),
         refusals,
         needsReview(),
         notes,
-        submitter.students(),
+        sender.students(),
         uploadHash.hex(),
         /* supplied= */ new TreeMap<>());
   }
@@ -91,7 +96,7 @@ public final class SubmissionReader {
 
   /** On a hosted autograder, the student sees a refusal at once and can submit again. */
   public boolean needsReview() {
-    return !doubts.isEmpty() && !submitter.isHosted();
+    return !doubts.isEmpty() && !sender.isHosted();
   }
 
   public Map<String, Fate> fates() {
@@ -106,22 +111,21 @@ public final class SubmissionReader {
         .toList();
   }
 
-  /** An upload that files are taken from, preferably one in the current batch. */
+  /** The newest upload that files are taken from, if there is one. */
   private Path origin() {
-    List<String> used =
-        chosen.selection().selected().stream().map(it -> it.arrival().contents().origin()).toList();
-    List<Path> current = submitter.uploads().stream().map(it -> it.entry().origin()).toList();
-    return current.stream()
-        .filter(path -> used.contains(FileNames.displayPath(path)))
-        .findFirst()
-        .orElseGet(() -> used.isEmpty() ? current.getLast() : Path.of(used.getFirst()));
+    Arrival used =
+        chosen.selection().selected().stream()
+            .map(Version::arrival)
+            .max(Comparator.comparingInt(Arrival::round))
+            .orElse(last);
+    return FileNames.parse(used.contents().origin());
   }
 
   // ---- Reasons not to run it
 
   private List<String> findDoubts() {
     List<String> authors =
-        submitter.isHosted()
+        sender.isHosted()
             ? List.of()
             : Stream.concat(
                     uploads.stream().flatMap(it -> Authorship.doubtAbout(it.contents()).stream()),
@@ -135,7 +139,7 @@ public final class SubmissionReader {
       return chosen.refusals();
     }
     // A hosted autograder sees one attempt, and its notes reach the student at once.
-    return chosen.conflict().or(() -> unused.doubt().filter(_ -> !submitter.isHosted())).stream()
+    return chosen.conflict().or(() -> unused.doubt().filter(_ -> !sender.isHosted())).stream()
         .toList();
   }
 
@@ -143,7 +147,7 @@ public final class SubmissionReader {
     if (uploads.isEmpty()) {
       return List.of(
           "no files were submitted, only a text entry: "
-              + FileNames.quoted(submitter.uploads().getLast().entry().name()));
+              + FileNames.quoted(FileNames.lastPart(last.contents().name())));
     }
     return chosen.refusals();
   }

@@ -40,15 +40,6 @@ public record Submitter(LmsFileName name, List<Upload> uploads) {
     return name.id();
   }
 
-  /** Whether this is their ID, or one that an earlier kit may have taken from a file's name. */
-  public boolean mayBeKnownAs(String otherId) {
-    return otherId.equals(id())
-        || uploads.stream()
-            .anyMatch(it ->
-                it.rawName().lms() != Lms.NONE
-                    && SubmissionNames.occursIn(otherId, it.entry().name()));
-  }
-
   /** See {@link Upload#account}. */
   public String account() {
     return uploads.stream().map(Upload::account).filter(it -> !it.isEmpty()).findFirst().orElse("");
@@ -76,8 +67,8 @@ public record Submitter(LmsFileName name, List<Upload> uploads) {
         .map(upload -> upload.entry().name());
   }
 
-  public boolean isHosted() {
-    return uploads.getFirst().entry().isHosted();
+  public Sender sender() {
+    return new Sender(id(), name.name(), students(), uploads.getFirst().entry().isHosted());
   }
 
   /** Skips the receipts that came together with a file, and the write-ups that came with code. */

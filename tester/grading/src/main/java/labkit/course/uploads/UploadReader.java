@@ -17,7 +17,6 @@ import labkit.grader.submissions.SourceRoots;
 import labkit.grader.submissions.UploadContents;
 import labkit.grader.submissions.UploadContents.Source;
 import labkit.grader.submissions.UploadContents.Timing;
-import labkit.grader.submissions.UploadHistory;
 
 /**
  * Reads one upload, without regard to any other. An error becomes the upload's refusal, so it
@@ -28,7 +27,7 @@ final class UploadReader {
   /** Enough to tell two unusable uploads apart. */
   private static final int MAX_HASHED_BYTES = 1 << 20;
 
-  /** Bounds what the {@link UploadHistory} stores, and leaves room for a few versions. */
+  /** Bounds what a row's facts hold, and leaves room for a few versions. */
   private static final long MAX_KEPT_BYTES = 4 * ChosenFiles.MAX_BYTES;
 
   private final Upload upload;

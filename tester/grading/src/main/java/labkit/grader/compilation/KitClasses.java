@@ -15,11 +15,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.Adaptations;
+import labkit.KitJar;
+import labkit.KitVersion;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.UsageException;
 import labkit.files.CacheFolder;
 import labkit.files.FileTree;
+import labkit.grader.grades.KitRecord;
+import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.PublishedTests;
 import labkit.grader.grades.ShortHash;
@@ -34,6 +38,7 @@ import labkit.solution.Compilation;
 import labkit.solution.TaskInstrumenter;
 import labkit.solution.UsedSignatures;
 import org.apache.commons.io.function.Uncheck;
+import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.SystemUtils;
 
 /**
@@ -58,6 +63,8 @@ public record KitClasses(
 
   /** The subfolder that holds the skeletons, in a handout only. */
   public static final String STARTER_CODE = "starter-code";
+
+  private static final String TEST_HASHES = "test-hashes.txt";
 
   /** Takes the place of Raft's sources among the supplied files, if the course has its own. */
   private static final String SUPPLIED_RAFT = "raft/compiled.jar";
@@ -175,6 +182,32 @@ public record KitClasses(
     }
     // Instrument the reference like a submission, so tests see what its executor tasks throw.
     TaskInstrumenter.instrumentFolder(referenceClasses, List.of());
+    Files.write(
+        newFolder.resolve(TEST_HASHES),
+        KitHash.of(project).byTest(TestList.read(project), newFolder.resolve(TESTS)).entrySet().stream()
+            .map(test -> test.getValue() + " " + test.getKey())
+            .toList());
+  }
+
+  /** Describes this kit for an assignment's results. */
+  public KitRecord describe(Plan plan, String keyHash) throws IOException {
+    Map<String, String> tests = new TreeMap<>();
+    for (String line : Files.readAllLines(folder.resolve(TEST_HASHES))) {
+      tests.put(StringUtils.substringAfter(line, ' '), StringUtils.substringBefore(line, ' '));
+    }
+    Map<String, ShortHash> code = new TreeMap<>();
+    reference
+        .files()
+        .forEach((path, bytes) ->
+            code.computeIfAbsent(StringUtils.substringBefore(path, '/'), _ -> new ShortHash())
+                .add(path)
+                .add(bytes));
+    Map<String, String> packages = new TreeMap<>();
+    code.forEach((name, packageHash) -> packages.put(name, packageHash.toString()));
+    String allowList =
+        new ShortHash().add(Files.readAllBytes(KitJar.HOME.buildFile("allowed"))).toString();
+    return new KitRecord(
+        plan.name(), keyHash, hash, KitVersion.number(), allowList, tests, packages);
   }
 
   private void compile(List<Path> sources, List<Path> libraries, Path classes) throws IOException {

@@ -67,9 +67,13 @@ public record KitSnapshot(Map<Path, String> stamps) {
     }
   }
 
+  public boolean hasChanged() {
+    return !stamps.entrySet().stream().allMatch(it -> it.getValue().equals(stampOf(it.getKey())));
+  }
+
   /** Throws a {@link MachineException} if anything has changed. */
   public void requireUnchanged() {
-    if (!stamps.entrySet().stream().allMatch(it -> it.getValue().equals(stampOf(it.getKey())))) {
+    if (hasChanged()) {
       throw new MachineException(
           "the kit's files changed during grading, as they do after make clean or a rebuild");
     }

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import labkit.Adaptations;
 import labkit.GivenPackages;
@@ -15,6 +18,7 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.files.FileTree;
 import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.Submission;
 import labkit.packaging.Archive;
 import labkit.solution.Build;
@@ -63,13 +67,27 @@ public record StoredCode(Path folder) {
   /** Replaces all stored code with the student's own files. */
   void reset(Submission submission) throws IOException {
 
+    storeSources(submission);
+    for (String name : Lab.allPackages(KitJar.HOME)) {
+      Files.deleteIfExists(GivenPackages.suppliedJar(sources(), name));
+    }
+  }
+
+  /** Makes the stored sources exactly the student's own files. */
+  public void storeSources(Submission submission) throws IOException {
     // Another command may be reading the sources of a row that keeps its result.
     if (!holdsExactly(submission.filesAt(sources()))) {
       Submission.write(submission.files(), sources());
     }
-    for (String name : Lab.allPackages(KitJar.HOME)) {
-      Files.deleteIfExists(GivenPackages.suppliedJar(sources(), name));
+  }
+
+  /** What {@link Submission#hash} would be for the stored sources. */
+  public String hash() throws IOException {
+    SortedMap<String, byte[]> files = new TreeMap<>();
+    for (Path file : Files.isDirectory(sources()) ? FileTree.files(sources()) : List.<Path>of()) {
+      files.put(FileNames.relativePath(sources(), file), Files.readAllBytes(file));
     }
+    return Submission.hashOf(files);
   }
 
   private boolean holdsExactly(Map<Path, byte[]> files) throws IOException {

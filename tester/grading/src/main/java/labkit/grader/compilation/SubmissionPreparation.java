@@ -19,7 +19,6 @@ import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.submissions.Submission;
-import labkit.sandbox.InconclusiveException;
 import labkit.sandbox.Sandbox;
 import labkit.solution.Build;
 import labkit.solution.Build.Rejection;
@@ -50,25 +49,12 @@ public record SubmissionPreparation(
       IntakeFile intake, AboutFile about, List<String> compileErrors, List<String> codeNotes) {}
 
   /**
-   * Compiles and verifies a submission in its folder, and writes its notes there. The result says
-   * whether the submission can be run.
+   * Compiles and verifies a submission, and writes its sources and classes to a folder.
    *
    * @param allowed extra classes and members that this submission may use
    * @param labs the labs to test; a lab can be tested as long as its own packages compile
+   * @throws InconclusiveException if the machine prevents an outcome
    */
-  public IntakeFile prepare(
-      Submission submission, Path folder, List<String> allowed, List<Lab> labs) throws IOException {
-    try {
-      Prepared prepared = build(submission, folder, allowed, labs);
-      prepared.about.write(folder);
-      return prepared.intake;
-    } catch (InconclusiveException e) {
-      return submission.intake(
-          kit.hash(), Status.INCOMPLETE, List.of(String.valueOf(e.getMessage())));
-    }
-  }
-
-  /** The same, but writes only the sources and their classes. */
   public Prepared build(Submission submission, Path folder, List<String> allowed, List<Lab> labs)
       throws IOException {
     Set<String> notes = new LinkedHashSet<>(submission.notes());
@@ -76,8 +62,7 @@ public record SubmissionPreparation(
     List<String> errors = new ArrayList<>();
     IntakeFile intake;
     if (submission.isRefused()) {
-      Status status = submission.needsReview() ? Status.REVIEW : Status.REFUSED;
-      intake = submission.intake(kit.hash(), status, submission.refusals());
+      intake = submission.intake(kit.hash());
     } else {
       List<SandboxedBuild> builds = new ArrayList<>();
       try {
@@ -112,7 +97,6 @@ public record SubmissionPreparation(
       List<Lab> labs,
       List<SandboxedBuild> builds)
       throws IOException {
-    Files.deleteIfExists(folder.resolve(IntakeFile.NAME)); // stale until this method completes
     Files.deleteIfExists(folder.resolve(STAMP));
     new StoredCode(folder).reset(submission);
     for (RaftImplementation raft : rafts) {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code OUT/ID/about.json}: information about a submission that does not affect its grade. OUT is
@@ -13,8 +13,10 @@ import java.util.stream.Stream;
  * @param name the student's name as submitted, in any alphabet
  * @param allowed what the grading plan grants this submission: extra classes and members that its
  *     code may use, and tests that the instructor has waived
+ * @param commit null unless the code was collected from a repository
  */
-public record AboutFile(String id, String name, List<String> allowed, List<String> notes) {
+public record AboutFile(
+    String id, String name, List<String> allowed, List<String> notes, @Nullable GradedCommit commit) {
 
   public static final String NAME = "about.json";
 
@@ -27,6 +29,10 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
   public AboutFile {
     allowed = List.copyOf(allowed);
     notes = notes.stream().map(note -> PlainText.sanitizeLine(note, MAX_NOTE_LENGTH)).toList();
+  }
+
+  public AboutFile(String id, String name, List<String> allowed, List<String> notes) {
+    this(id, name, allowed, notes, /* commit= */ null);
   }
 
   /** Reads the file from a submission's folder; empty if it is missing or corrupt. */
@@ -44,10 +50,5 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
 
   public List<String> waivedTests() {
     return allowed.stream().filter(Plan::isTestName).toList();
-  }
-
-  public AboutFile withWaivedTests(List<String> tests) {
-    Stream<String> code = allowed.stream().filter(item -> !Plan.isTestName(item));
-    return new AboutFile(id, name, Stream.concat(code, tests.stream()).toList(), notes);
   }
 }

@@ -1,23 +1,45 @@
 package labkit.grader.grades;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code assignment.json} in a results folder: where the instructor keeps its plan and key, and
- * which of its seeds have been revealed. The paths are relative to the folder.
+ * Where the instructor keeps an assignment's plan and key, and which of its seeds have been
+ * revealed. The paths are relative to the results folder. Each change is a fact about the
+ * assignment; before 2.1.0, it replaced the folder's {@code assignment.json}.
  */
 public record AssignmentFile(
     @Nullable String plan, @Nullable String key, List<List<String>> revealed) {
-  public static final String NAME = "assignment.json";
 
-  /** Knows nothing if the file is missing or corrupt. Grading writes it again. */
+  private static final String EARLIER_FILE = "assignment.json";
+  private static final String KIND = "assignment";
+
+  /** Combines all that the folder knows. */
   public static AssignmentFile read(Path results) throws IOException {
-    return JsonFile.tryRead(results.resolve(NAME), AssignmentFile.class)
-        .orElse(new AssignmentFile(null, null, List.of()));
+    AssignmentFile known =
+        JsonFile.tryRead(results.resolve(EARLIER_FILE), AssignmentFile.class)
+            .orElse(new AssignmentFile(null, null, List.of()));
+    for (AssignmentFile later : new Facts(results).contents(KIND, AssignmentFile.class)) {
+      known =
+          new AssignmentFile(
+              newerPath(results, known.plan, later.plan),
+              newerPath(results, known.key, later.key),
+              known.rounds().union(later.rounds()).closed());
+    }
+    return known;
+  }
+
+  /** A fact from another machine may name a file that only that machine has. */
+  private static @Nullable String newerPath(
+      Path results, @Nullable String earlier, @Nullable String later) throws IOException {
+    return resolve(results, earlier).filter(Files::exists).isPresent()
+            && resolve(results, later).filter(Files::exists).isEmpty()
+        ? earlier
+        : later;
   }
 
   public Optional<Path> planFile(Path results) throws IOException {
@@ -57,7 +79,7 @@ public record AssignmentFile(
 
   public void write(Path results) throws IOException {
     if (!equals(read(results))) {
-      JsonFile.writeCompact(results.resolve(NAME), this);
+      new Facts(results).add(KIND, this);
     }
   }
 }

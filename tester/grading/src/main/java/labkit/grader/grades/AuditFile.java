@@ -2,6 +2,7 @@ package labkit.grader.grades;
 
 import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,12 @@ public record AuditFile(
     return new AuditFile(submissionHash, kitHash, isolation, raft, settings, findings, all);
   }
 
+  /** Leaves no file if there is nothing to show. */
   public void write(Path folder) throws IOException {
-    JsonFile.write(folder.resolve(NAME), this);
+    if (findings.isEmpty() && (unusable == null || unusable.isEmpty())) {
+      Files.deleteIfExists(folder.resolve(NAME));
+    } else {
+      JsonFile.write(folder.resolve(NAME), this);
+    }
   }
 }

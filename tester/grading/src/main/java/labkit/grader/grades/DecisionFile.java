@@ -2,7 +2,6 @@ package labkit.grader.grades;
 
 import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -14,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param intake the submission as it was then
  * @param plan the plan's name
- * @param earned the points that the tests gave then; null if they had not finished, or if that kit
- *     did not record them
+ * @param earned the points that it overrode; null if the tests had not finished, or if that kit did
+ *     not record them
  */
 public record DecisionFile(
     double points,
@@ -50,36 +49,29 @@ public record DecisionFile(
     JsonFile.writeCompact(folder.resolve(NAME), this);
   }
 
-  /** Applies the folder's decision, if it has one. One that no longer holds calls for a review. */
-  public static SubmissionResult apply(Path folder, IntakeFile current, SubmissionResult result)
-      throws IOException {
-    if (Files.notExists(folder.resolve(NAME))) {
-      return result;
+  /** The text that {@link #write} stores. */
+  public String text() {
+    return JsonFile.toCompactJson(this);
+  }
+
+  /** A decision that no longer holds calls for a review. */
+  public SubmissionResult applyTo(IntakeFile current, SubmissionResult result) {
+    if (!isFor(current)) {
+      return result.forReview("the upload or the code to grade has changed since " + describe());
     }
-    Optional<DecisionFile> stored = read(folder);
-    if (stored.isEmpty()) {
-      return forReview(result, "the course staff set this grade, but " + NAME + " is damaged");
+    if (!plan.equals(result.plan().name()) || maxPoints != result.maxPoints()) {
+      return result.forReview("the plan's name or total has changed since " + describe());
     }
-    DecisionFile decision = stored.get();
-    if (!decision.isFor(current)) {
-      return forReview(
-          result, "the upload or the code to grade has changed since " + decision.describe());
-    }
-    if (!decision.plan.equals(result.plan().name()) || decision.maxPoints != result.maxPoints()) {
-      return forReview(result, "the plan's name or total has changed since " + decision.describe());
-    }
-    Double earned = decision.earned;
     if (earned != null
         && (result.status() == Status.INCOMPLETE || earned != result.pointsOfParts())) {
-      return forReview(
-          result,
-          "the tests now give %s points, but gave %s when %s"
+      return result.forReview(
+          "the submission now earns %s points, but earned %s when %s"
               .formatted(
                   PlainText.formatNumber(result.pointsOfParts(), 2),
                   PlainText.formatNumber(earned, 2),
-                  decision.describe()));
+                  describe()));
     }
-    return result.withDecision(decision);
+    return result.withDecision(this);
   }
 
   public String describe() {
@@ -96,16 +88,5 @@ public record DecisionFile(
     }
     // Earlier kits recorded no hash for an upload that they refused, only the reasons.
     return !intake.submissionHash().isEmpty() || intake.why().equals(current.why());
-  }
-
-  private static SubmissionResult forReview(SubmissionResult result, String sentence) {
-    if (result.status() == Status.INCOMPLETE) {
-      return result; // the runs come first
-    }
-    SubmissionResult flagged = result.withoutGrade(Status.REVIEW, sentence, result.audit());
-    for (String reason : result.why()) {
-      flagged = flagged.withNote(reason);
-    }
-    return flagged;
   }
 }

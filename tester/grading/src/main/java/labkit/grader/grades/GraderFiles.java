@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import labkit.UsageException;
 import labkit.files.FileTree;
 import labkit.files.GeneratedFolder;
@@ -23,22 +24,34 @@ public final class GraderFiles {
   /** Holds copies of files from a kit that recorded no checksums, in case someone edited them. */
   public static final String BACKUP_FOLDER = ".earlier";
 
+  private static final String LIST_PREFIX = "checksums-";
+  private static final String PROCESS = UUID.randomUUID().toString();
+
   private final Path folder;
   private GeneratedFolder generated;
-  private long checksumBytes;
 
   public GraderFiles(Path folder) throws IOException {
     this.folder = folder;
-    checksumBytes = currentChecksumBytes();
-    generated = GeneratedFolder.open(folder);
+    generated = open();
   }
 
-  private long currentChecksumBytes() {
-    return folder.resolve(GeneratedFolder.CHECKSUMS).toFile().length();
+  /** Like facts, each process's checksums get a file of their own, so that no copy replaces any. */
+  private GeneratedFolder open() throws IOException {
+    Facts facts = new Facts(folder);
+    if (!facts.exist()) {
+      return GeneratedFolder.open(folder);
+    }
+    List<Path> lists =
+        FileTree.entries(facts.folder()).stream()
+            .filter(file -> file.getFileName().toString().startsWith(LIST_PREFIX))
+            .toList();
+    String own = LIST_PREFIX + ShortHash.of(PROCESS + folder.toAbsolutePath());
+    return GeneratedFolder.open(folder, lists, facts.folder().resolve(own));
   }
 
   public boolean hasChecksums() {
-    return currentChecksumBytes() > 0;
+    return new Facts(folder).exist()
+        || folder.resolve(GeneratedFolder.CHECKSUMS).toFile().length() > 0;
   }
 
   public static UsageException refusal(Path file) {
@@ -56,15 +69,19 @@ public final class GraderFiles {
   /** Whether the file exists, but not as the grader wrote it. */
   public boolean isEdited(Path file) throws IOException {
     while (generated.isChanged(file)) {
-      long current = currentChecksumBytes();
-      if (current == checksumBytes) {
+      // Another grader may have written the file since the checksums were read.
+      GeneratedFolder before = generated;
+      generated = open();
+      if (generated.checksumCount() == before.checksumCount()) {
         return true;
       }
-      // Another grader may have written the file since the checksums were read.
-      checksumBytes = current;
-      generated = GeneratedFolder.open(folder);
     }
     return false;
+  }
+
+  /** Whether the grader has ever written this text to the file. */
+  public boolean hasWritten(Path file, String text) {
+    return generated.hasRecorded(file, text.getBytes(UTF_8));
   }
 
   public void requireUnedited(Path file) throws IOException {
@@ -86,9 +103,18 @@ public final class GraderFiles {
   }
 
   public void write(Path file, String text) throws IOException {
+    if (holds(file, text)) {
+      record(file, text.getBytes(UTF_8));
+      return;
+    }
     while (!generated.tryWrite(file, text.getBytes(UTF_8))) {
       requireUnedited(file);
     }
+  }
+
+  /** Records contents that the grader is about to write. */
+  public void record(Path file, byte[] contents) throws IOException {
+    generated.record(file, contents);
   }
 
   public void delete(Path file) throws IOException {

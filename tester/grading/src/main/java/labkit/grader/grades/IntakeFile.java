@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code intake.json} in a submission's results folder: the outcome of reading, compiling and
- * verifying a submission. With it, results can be recomputed without the submission's files. {@code
+ * verifying a submission. {@code
  * submissionHash}, the hash of those files, is empty if the upload was refused before compiling.
  *
  * @param source the path of the folder or archive that was submitted
@@ -48,6 +48,14 @@ public record IntakeFile(
 
   public void write(Path folder) throws IOException {
     JsonFile.writeCompact(folder.resolve(NAME), this);
+  }
+
+  public IntakeFile with(Status newStatus, List<String> reasons) {
+    return new IntakeFile(id, source, submissionHash, kitHash, newStatus, reasons, upload);
+  }
+
+  public IntakeFile forKit(String newKitHash) {
+    return new IntakeFile(id, source, submissionHash, newKitHash, status, why, upload);
   }
 
   public boolean isPending() {

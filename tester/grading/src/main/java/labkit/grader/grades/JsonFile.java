@@ -52,7 +52,7 @@ public final class JsonFile {
 
     BrokenFileException(Path file, String problem) {
       super(file + ": " + problem);
-    }
+      }
   }
 
   /** Stores points as a number, or as {@code null} if there is no grade. */
@@ -85,16 +85,27 @@ public final class JsonFile {
 
   /** Like {@link #write}, but on one line and without nulls. Cannot store an OptionalDouble. */
   public static void writeCompact(Path file, Record content) throws IOException {
-    writeText(file, toJson(COMPACT_GSON, content));
+    writeText(file, toCompactJson(content));
+  }
+
+  /** Like {@link #writeCompact}, for a file that may be lost. */
+  public static void writeCache(Path file, Record content) throws IOException {
+    AtomicFile.write(file, toCompactJson(content));
+  }
+
+  static String toCompactJson(Record content) {
+    return toJson(COMPACT_GSON, content);
   }
 
   private static String toJson(Gson gson, Record content) {
     return gson.toJson(FileFormat.withFormatNumber(gson.toJsonTree(content))) + "\n";
   }
 
-  /** Replaces a file atomically and durably. */
+  /** Replaces a file atomically and durably, unless it already has this text. */
   public static void writeText(Path file, String text) throws IOException {
-    AtomicFile.writeDurably(FileTree.withParents(file), text);
+    if (!GraderFiles.holds(file, text)) {
+      AtomicFile.writeDurably(FileTree.withParents(file), text);
+    }
   }
 
   // ---- Reading

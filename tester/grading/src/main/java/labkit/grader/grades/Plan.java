@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param testsVersion the version of the tests that the plan was written for. It selects nothing,
  *     and is null in the earliest plans.
  * @param changes null unless the course has adapted the lab
+ * @param byHand the points for each part that staff grade by hand; null if there are none
  */
 public record Plan(
     String name,
@@ -47,7 +48,8 @@ public record Plan(
     Map<String, List<String>> allowed,
     @SerializedName("given") List<String> givenPackages,
     @SerializedName("rules") @Nullable String testsVersion,
-    @Nullable Adaptations changes) {
+    @Nullable Adaptations changes,
+    @Nullable Map<String, Double> byHand) {
 
   private static final Gson GSON = new Gson();
   private static final String RAFT_PACKAGE = "raft";
@@ -66,7 +68,7 @@ public record Plan(
       RunLimits limits,
       StopRules stops,
       List<LabPart> parts) {
-    this(name, raft, isolation, audit, limits, stops, parts, Map.of(), List.of(), null, null);
+    this(name, raft, isolation, audit, limits, stops, parts, Map.of(), List.of(), null, null, null);
   }
 
   /**
@@ -309,6 +311,13 @@ public record Plan(
     return packages;
   }
 
+  public List<HandPart> handParts() {
+    return byHand == null
+        ? List.of()
+        : byHand.entrySet().stream().map(it -> new HandPart(it.getKey(), it.getValue())).toList();
+  }
+
+  /** What the tests are worth. */
   public double maxPoints() {
     return parts.stream().mapToDouble(LabPart::maxPoints).sum();
   }
@@ -323,6 +332,7 @@ public record Plan(
     List<String> givenPackages = Plan.this.givenPackages;
     @Nullable String testsVersion = Plan.this.testsVersion;
     @Nullable Adaptations changes = Plan.this.changes;
+    @Nullable Map<String, Double> byHand = Plan.this.byHand;
   }
 
   private Plan with(Consumer<Copy> change) {
@@ -339,7 +349,8 @@ public record Plan(
         copy.allowed,
         copy.givenPackages,
         copy.testsVersion,
-        copy.changes);
+        copy.changes,
+        copy.byHand);
   }
 
   Plan mapTests(UnaryOperator<PlannedTest> change) {
@@ -365,6 +376,7 @@ public record Plan(
     return with(copy -> {
       copy.isolation = Isolation.NONE;
       copy.allowed = Map.of();
+      copy.byHand = null;
       copy.givenPackages = List.of();
       copy.changes = changes == null ? null : changes.withoutWithheld();
     });
@@ -391,17 +403,8 @@ public record Plan(
     return with(copy -> copy.raftSetting = raft);
   }
 
-  /** A copy with the other plan's waivers, each of which affects only one student's grade. */
-  public Plan withAllowancesOf(Plan other) {
-    return with(copy -> copy.allowed = other.allowed);
-  }
-
-  /** Whether this is the other plan, apart from any additional waivers. */
-  public boolean includes(Plan other) {
-    return hash().equals(other.hash())
-        && other.allowed.entrySet().stream()
-            .allMatch(entry ->
-                allowed.getOrDefault(entry.getKey(), List.of()).containsAll(entry.getValue()));
+  public Plan withoutWaivers() {
+    return with(copy -> copy.allowed = Map.of());
   }
 
   public Plan withGivenPackages(Collection<String> packages) {

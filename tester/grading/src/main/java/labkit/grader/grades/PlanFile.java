@@ -304,6 +304,11 @@ public final class PlanFile {
       requireFraction("part " + part.name(), "withFailures", part.failureMultiplier());
       part.tests().forEach(test -> checkAfter(test, partsSoFar));
     }
+    for (HandPart part : plan.handParts()) {
+      require(!part.name().isBlank(), "each part needs a name");
+      require(partsSoFar.add(part.name()), "two parts are named %s", part.name());
+      require(part.maxPoints() > 0, "byHand: %s must be worth more than 0 points", part.name());
+    }
   }
 
   /**

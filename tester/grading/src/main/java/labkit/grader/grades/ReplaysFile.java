@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import labkit.Adaptations;
 import labkit.events.Report;
 import labkit.events.Report.Role;
@@ -138,6 +139,20 @@ public record ReplaysFile(
 
   public boolean wasSearched(String test, FailureGroup failure) {
     return withoutRevealed().replays.stream().anyMatch(replay -> replay.isFor(test, failure));
+  }
+
+  /** Removes the commands for tests that are about to get new runs. */
+  public static void forget(Path folder, Set<String> tests) throws IOException {
+    Path file = folder.resolve(NAME);
+    Optional<ReplaysFile> stored = JsonFile.tryRead(file, ReplaysFile.class);
+    if (stored.isEmpty()) {
+      Files.deleteIfExists(file);
+      return;
+    }
+    List<Replay> kept =
+        stored.get().replays.stream().filter(it -> !tests.contains(it.test)).toList();
+    JsonFile.write(
+        file, new ReplaysFile(stored.get().submissionHash, kept, stored.get().suspectLines));
   }
 
   public void write(Path folder) throws IOException {

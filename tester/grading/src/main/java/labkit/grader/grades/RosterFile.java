@@ -7,14 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * {@code roster.json} in the results folder: whom each row of the tables belongs to. Results from
- * earlier kits lack this file.
+ * Whom each row of the tables belongs to. Each enrollment is a fact about the assignment; before
+ * 2.1.0, it replaced the folder's {@code roster.json}.
  *
  * @param rows keyed by the ID in the tables, which is also the name of the row's folder
  */
 public record RosterFile(Map<String, Owner> rows) {
 
-  public static final String NAME = "roster.json";
+  private static final String EARLIER_FILE = "roster.json";
+  private static final String KIND = "roster";
 
   public RosterFile {
     rows = Collections.unmodifiableMap(new TreeMap<>(rows));
@@ -29,27 +30,34 @@ public record RosterFile(Map<String, Owner> rows) {
    */
   public record Owner(String id, String account) {}
 
-  /** Returns no rows if the file is missing or corrupt. */
+  /** Combines all that the folder knows. */
   public static RosterFile read(Path resultsFolder) throws IOException {
-    return JsonFile.tryRead(resultsFolder.resolve(NAME), RosterFile.class)
-        .orElse(new RosterFile(Map.of()));
+    Map<String, Owner> rows = new TreeMap<>();
+    JsonFile.tryRead(resultsFolder.resolve(EARLIER_FILE), RosterFile.class)
+        .ifPresent(earlier -> rows.putAll(earlier.rows));
+    for (RosterFile added : new Facts(resultsFolder).contents(KIND, RosterFile.class)) {
+      added.rows.forEach((row, owner) -> rows.merge(row, owner, RosterFile::newerOwner));
+    }
+    return new RosterFile(rows);
   }
 
-  /**
-   * Adds or updates rows; call it with the folder's lock. An account is kept if the new owner, such
-   * as a plain folder, has none.
-   */
+  /** An account is kept if the new owner, such as a plain folder, has none. */
+  private static Owner newerOwner(Owner before, Owner now) {
+    return now.account().isEmpty() && !before.account().isEmpty() ? before : now;
+  }
+
+  /** Adds or updates rows. */
   public static void enroll(Path resultsFolder, Map<String, Owner> owners) throws IOException {
-    Map<String, Owner> stored = read(resultsFolder).rows;
-    Map<String, Owner> all = new TreeMap<>(stored);
-    owners.forEach((row, owner) ->
-        all.merge(
-            row,
-            owner,
-            (before, now) ->
-                now.account().isEmpty() && !before.account().isEmpty() ? before : now));
-    if (!all.equals(stored)) {
-      JsonFile.write(resultsFolder.resolve(NAME), new RosterFile(all));
+    Map<String, Owner> changed = new TreeMap<>(owners);
+    read(resultsFolder)
+        .rows
+        .forEach((row, before) -> {
+          if (newerOwner(before, owners.getOrDefault(row, before)).equals(before)) {
+            changed.remove(row);
+          }
+        });
+    if (!changed.isEmpty()) {
+      new Facts(resultsFolder).add(KIND, new RosterFile(changed));
     }
   }
 }

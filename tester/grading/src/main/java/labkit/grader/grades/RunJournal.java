@@ -11,16 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.TextFile;
-import labkit.events.Plurals;
 import labkit.files.FileTree;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.StopRules;
-import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.Outcome;
 import labkit.grader.grades.StoredRun.RunKey;
 import labkit.sandbox.Isolation;
@@ -39,27 +37,39 @@ public final class RunJournal {
   private final Map<RunKey, List<StoredRun>> runs = new HashMap<>();
 
   private final List<String> corruptLineNotes = new ArrayList<>();
-  private final List<String> ignoredRunNotes = new ArrayList<>();
+  
 
   /**
-   * Reads a submission's journal, ignoring runs that used other inputs (files, plan, kit or seed
-   * key) or weaker isolation (sandboxing).
+   * Reads the runs of a submission that count.
+   *
+   * @param counts whether a run had the inputs and the sandbox that are required now
    */
-  public static RunJournal read(Path folder, GradingIdentity identity, Isolation minIsolation)
-      throws IOException {
+  public static RunJournal read(Path folder, Predicate<StoredRun> counts) throws IOException {
     RunJournal journal = new RunJournal();
-    for (Path file : FileTree.entries(folder)) {
-      String name = file.getFileName().toString();
-      if (name.startsWith(PREFIX) && name.endsWith(SUFFIX)) {
-        journal.readFile(file, identity, minIsolation);
-      }
+    for (Path file : filesIn(folder)) {
+      journal.readFile(file, counts);
     }
     return journal;
   }
 
-  private void readFile(Path file, GradingIdentity identity, Isolation minIsolation)
+  /** A text that changes if a journal does. */
+  public static String state(Path folder) throws IOException {
+    StringBuilder state = new StringBuilder();
+    for (Path file : filesIn(folder)) {
+      state.append(Facts.stateOf(file));
+    }
+    return state.toString();
+  }
+
+  private static List<Path> filesIn(Path folder) throws IOException {
+    return FileTree.entries(folder).stream()
+        .filter(file -> file.getFileName().toString().startsWith(PREFIX))
+        .filter(file -> file.toString().endsWith(SUFFIX))
+        .toList();
+  }
+
+  private void readFile(Path file, Predicate<StoredRun> counts)
       throws IOException {
-    Map<String, Integer> ignoredByReason = new TreeMap<>();
     int lineNumber = 0;
     // Invalid UTF-8 is replaced, so that one corrupt line spoils no others.
     for (String line :
@@ -70,11 +80,7 @@ public final class RunJournal {
       }
       try {
         StoredRun run = JournalLine.parse(file + ", line " + lineNumber, line);
-        if (!run.identity().equals(identity)) {
-          ignoredByReason.merge(run.identity().describeDifference(identity), 1, Integer::sum);
-        } else if (!run.isolation().isAtLeast(minIsolation)) {
-          ignoredByReason.merge("weaker isolation than the plan requires", 1, Integer::sum);
-        } else {
+        if (counts.test(run)) {
           add(run);
         }
       } catch (ParseException e) {
@@ -83,10 +89,6 @@ public final class RunJournal {
                 .formatted(file.getFileName(), lineNumber, e.getMessage()));
       }
     }
-    ignoredByReason.forEach((reason, count) ->
-        ignoredRunNotes.add(
-            "%s: ignoring %s that used %s"
-                .formatted(file.getFileName(), Plurals.of(count, "run", "runs"), reason)));
   }
 
   public void add(StoredRun run) {
@@ -163,11 +165,6 @@ public final class RunJournal {
         .mapToObj(seedNumber -> find(new RunKey(test.name(), raft, seedNumber)))
         .flatMap(Optional::stream)
         .toList();
-  }
-
-  /** Messages about lines that were ignored: {@link #corruptLines}, then unusable runs. */
-  public List<String> problems() {
-    return Stream.concat(corruptLineNotes.stream(), ignoredRunNotes.stream()).toList();
   }
 
   public List<String> corruptLines() {

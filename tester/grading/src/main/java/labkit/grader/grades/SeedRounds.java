@@ -63,6 +63,19 @@ public record SeedRounds(List<List<String>> closed) {
     return new SeedRounds(all);
   }
 
+  /** Combines the rounds of two folders. Both know of any seed that either has revealed. */
+  SeedRounds union(SeedRounds other) {
+    return new SeedRounds(
+        IntStream.range(0, Math.max(closed.size(), other.closed.size()))
+            .mapToObj(round ->
+                Stream.of(closed, other.closed)
+                    .filter(rounds -> round < rounds.size())
+                    .flatMap(rounds -> rounds.get(round).stream())
+                    .distinct()
+                    .toList())
+            .toList());
+  }
+
   private List<String> inOpenRound(Collection<String> submissionHashes) {
     return submissionHashes.stream()
         .filter(hash -> !hash.isEmpty() && roundOf(hash) == closed.size())

@@ -45,22 +45,11 @@ public record StoredRun(
   }
 
   /**
-   * Hashes of everything that a submission's runs depend on: its files, the plan's run settings,
-   * the kit, and the secret key from which hidden seeds are derived. A stored run counts only if
+   * Hashes of everything that a run depends on: the submission's files, the plan's run settings,
+   * the parts of the kit that the test uses, and the secret key from which hidden seeds are derived. A stored run counts only if
    * all four match.
    */
-  public record GradingIdentity(String submission, String plan, String kit, String key) {
-
-    String describeDifference(GradingIdentity other) {
-      if (!submission.equals(other.submission)) {
-        return "a different version of the submission";
-      }
-      if (!plan.equals(other.plan)) {
-        return "a different plan";
-      }
-      return kit.equals(other.kit) ? "a different key" : "a different kit";
-    }
-  }
+  public record GradingIdentity(String submission, String plan, String kit, String key) {}
 
   /**
    * Identifies one of a submission's runs by its test, its Raft (the student's or the kit's) and

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code result.json} in a submission's result folder. Everything but its {@link Cost} is
- * determined by the files, the grading plan, the kit, the seed key and any {@link DecisionFile}.
+ * determined by the row's {@link Facts} and the plan.
  *
  * @param id the submission's id, which is also its folder name
  * @param kitVersion the version of the kit that ran the tests; null if that kit did not record it
@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param points the grade; empty if grading is incomplete or needs review
  * @param tests the tests that had at least one run that was not skipped
  * @param skipped the runs in which the solution never reached the state that the test checks
- * @param outdated true if the plan has changed since this grade was computed; otherwise null, so
- *     that the file omits the field
+ * @param outdated true if a kit before 2.1.0 kept this grade although the plan had changed;
+ *     otherwise null
  * @param decision the reason that the instructor gave for setting the points; null if the tests set
  *     them
  * @param notes the runs that have notes but did not fail; null if there are none
@@ -155,9 +155,7 @@ public record SubmissionResult(
                 group.note().text(),
                 group.runs() == 1 ? "it counts" : "they count",
                 PlainText.formatScore(pointsOfParts(), maxPoints));
-    List<String> sentences = Stream.concat(Stream.of(sentence), why.stream()).toList();
-    return copyWith(
-        Status.REVIEW, sentences, OptionalDouble.empty(), audit, cost, outdated, decision);
+    return forReview(sentence);
   }
 
   public List<NotedRuns> undecidedRuns() {
@@ -170,9 +168,68 @@ public record SubmissionResult(
   }
 
   /** Keeps this grade, but flags that the runs for a newer plan have not finished. */
-  public SubmissionResult asOutdated() {
-    List<String> newWhy = withNote(OUTDATED_NOTE).why;
-    return isOutdated() ? this : copyWith(status, newWhy, points, audit, cost, true, decision);
+  SubmissionResult asOutdated() {
+    return copyWith(status, withNote(OUTDATED_NOTE).why, points, audit, cost, true, decision);
+  }
+
+  /** Withholds the grade, for a reason that goes first. Any missing runs come before that. */
+  public SubmissionResult forReview(String sentence) {
+    if (status == Status.INCOMPLETE) {
+      return this;
+    }
+    List<String> sentences = Stream.concat(Stream.of(sentence), why.stream()).toList();
+    return copyWith(
+        Status.REVIEW, sentences, OptionalDouble.empty(), audit, cost, outdated, decision);
+  }
+
+  /** Adds the parts that staff grade by hand. */
+  public SubmissionResult plus(List<PartResult> byHand) {
+    double earned = byHand.stream().mapToDouble(PartResult::points).sum();
+    double possible = byHand.stream().mapToDouble(PartResult::maxPoints).sum();
+    return new SubmissionResult(
+            id,
+            submissionHash,
+            kitHash,
+            kitVersion,
+            plan,
+            keyHash,
+            isolation,
+            status,
+            why,
+            points.stream().map(it -> Scorer.rounded(it + earned)).findAny(),
+            Scorer.rounded(maxPoints + possible),
+            Stream.concat(parts.stream(), byHand.stream()).toList(),
+            tests,
+            skipped,
+            audit,
+            cost,
+            outdated,
+            decision,
+            notes)
+        .forReviewIfPointsAreMissing();
+  }
+
+  /** Withholds the grade while a part that staff grade by hand has no points. */
+  public SubmissionResult forReviewIfPointsAreMissing() {
+    List<String> missing = missingPoints();
+    if (missing.isEmpty() || status == Status.INCOMPLETE) {
+      return this;
+    }
+    List<String> sentences = Stream.concat(why.stream(), missing.stream()).toList();
+    return copyWith(
+        Status.REVIEW, sentences, OptionalDouble.empty(), audit, cost, outdated, decision);
+  }
+
+  private List<String> missingPoints() {
+    return parts.stream()
+        .filter(part -> part.byHand == ByHand.PENDING)
+        .map(PartResult::why)
+        .toList();
+  }
+
+  /** Whether staff need only enter the points for the parts that they grade by hand. */
+  public boolean lacksOnlyPoints() {
+    return status == Status.REVIEW && !why.isEmpty() && why.equals(missingPoints());
   }
 
   /** Sets the total. The parts and tests keep the points that they earned. */
@@ -270,13 +327,32 @@ public record SubmissionResult(
     }
   }
 
-  /** The score for a lab part, such as 4A. {@code why} explains it, or is empty if it is clear. */
+  /**
+   * The score for a part, such as 4A.
+   *
+   * @param why explains the score, or is empty if that is clear
+   * @param byHand null if tests grade the part
+   */
   public record PartResult(
-      String name, double points, @SerializedName("of") double maxPoints, String why) {
+      String name,
+      double points,
+      @SerializedName("of") double maxPoints,
+      String why,
+      @Nullable ByHand byHand) {
 
     public PartResult {
       TestResult.requireValidPoints(points, maxPoints);
     }
+
+    public PartResult(String name, double points, double maxPoints, String why) {
+      this(name, points, maxPoints, why, /* byHand= */ null);
+    }
+  }
+
+  /** Whether staff have entered the points for a part that they grade by hand. */
+  public enum ByHand {
+    GRADED,
+    PENDING
   }
 
   public enum Status {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -194,6 +195,14 @@ public final class TestList {
 
   public boolean has(String test) {
     return byName.containsKey(test);
+  }
+
+  public Set<String> names() {
+    return Collections.unmodifiableSet(byName.keySet());
+  }
+
+  public Found method(String test) {
+    return entry(test).test();
   }
 
   public Lab lab(String test) {

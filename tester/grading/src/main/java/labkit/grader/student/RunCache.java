@@ -22,7 +22,6 @@ import labkit.grader.grades.ShortHash;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.sandbox.Isolation;
 import labkit.verdict.Search;
 import org.apache.commons.io.IOUtils;
 
@@ -89,7 +88,7 @@ final class RunCache implements AutoCloseable {
   private static Stream<StoredRun> runsIn(Path folder, GradingIdentity identity) {
     CacheFolder.markUsed(folder);
     try {
-      return RunJournal.read(folder, identity, Isolation.NONE).all();
+      return RunJournal.read(folder, run -> run.identity().equals(identity)).all();
     } catch (IOException | UncheckedIOException _) {
       CacheFolder.discard(folder);
       return Stream.empty();

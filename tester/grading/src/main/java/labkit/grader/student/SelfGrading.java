@@ -316,7 +316,7 @@ final class SelfGrading {
     auditPool.run(List.of(), /* threads= */ 0); // waits for the threads of a head start
     if (!auditPool.isStopped()) {
       audit(
-          new SubmissionAudit(settings, build().intake(), standing().audits(), this::onAudited),
+          new SubmissionAudit(settings, build().intake(), standing().audits(), (_, _, file) -> onAudited(file)),
           raceChecks(races));
     }
   }
@@ -401,7 +401,7 @@ final class SelfGrading {
   private void auditEarly(List<PartProgress> selected) throws IOException {
     Plan plan = Standing.planOf(settings, selected.stream());
     SubmissionAudit audit =
-        new SubmissionAudit(settings, build().intake(), standing().audits(), _ -> {});
+        new SubmissionAudit(settings, build().intake(), standing().audits(), (_, _, _) -> {});
     for (String test : Audits.expectedTests(plan, settings.testList())) {
       auditPool.submit(
           HeadStart.harmless(runner -> {

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import labkit.solution.SourceNames;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Handles non-ASCII file names in any locale. Java's own conversions lose characters unless the
@@ -42,6 +43,13 @@ public final class FileNames {
     }
     Path parent = path.getParent();
     return parent == null ? fileName(path) : displayPath(parent) + "/" + fileName(path);
+  }
+
+  /** The inverse of {@link #displayPath}. */
+  public static Path parse(String path) {
+    return isAscii(path)
+        ? Path.of(path)
+        : resolve(Path.of(path.startsWith("/") ? "/" : ""), StringUtils.stripStart(path, "/"));
   }
 
   static Path resolve(Path folder, String path) {

@@ -27,6 +27,9 @@ public final class SourceRoots {
 
   private static final String MAVEN_ROOT = "src/main/java/";
 
+  /** Every handout has one for each lab. */
+  private static final String EXAMPLE_TEST = "/ExampleTest.java";
+
   /** A project's tests, starter code and build output are never a correction to the solution. */
   private static final Pattern PROJECT_FOLDER =
       Pattern.compile("(?s)(?:src/(?!main/)[^/]+/[^/]+|target|tester)/.*");
@@ -116,7 +119,9 @@ public final class SourceRoots {
     }
     String path = folder.get() + "/" + FileNames.lastPart(location);
     if (isSetAside(location, path, file)) {
-      boolean isKitFile = FileNames.isPlainPath(path) && KitFiles.isKitFile(Path.of(path));
+      boolean isKitFile =
+          path.endsWith(EXAMPLE_TEST)
+              || (FileNames.isPlainPath(path) && KitFiles.isKitFile(Path.of(path)));
       skipped.put(location, isKitFile ? Fate.KIT_FILE : Fate.ELSEWHERE);
     } else {
       add(location, folder.get() + "/" + looseName(location, file), file, /* isLoose= */ true);

@@ -123,6 +123,12 @@ public record Submission(
         id, name, origin, own, refusals, needsReview, notes, students, uploadHash, all);
   }
 
+  /** Its state before it is compiled. */
+  public IntakeFile intake(String kitHash) {
+    Status rejected = needsReview ? Status.REVIEW : Status.REFUSED;
+    return intake(kitHash, isRefused() ? rejected : Status.INCOMPLETE, refusals);
+  }
+
   public IntakeFile intake(String kitHash, Status status, List<String> why) {
     return new IntakeFile(
         id, FileNames.displayPath(origin), hash(), kitHash, status, why, uploadHash);
@@ -158,13 +164,14 @@ public record Submission(
     return !refusals.isEmpty();
   }
 
-  /** A hash that depends only on the files, not on the id or the packaging. Empty if refused. */
+  /** Depends only on the student's own files, not on the id or the packaging. Empty if refused. */
   public String hash() {
-    if (isRefused()) {
-      return "";
-    }
+    return isRefused() ? "" : hashOf(files());
+  }
+
+  public static String hashOf(SortedMap<String, byte[]> files) {
     Sha256 hash = new Sha256();
-    filesToCompile().forEach(hash::addFile);
+    files.forEach(hash::addFile);
     return hash.hex();
   }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One upload after it has been read. Each of its Java files is either in {@code sources} or in
- * {@code skipped}. The {@link UploadHistory} stores these records.
+ * {@code skipped}. A row's facts store these records.
  *
  * @param name its path within the batch
  * @param origin the file on disk
@@ -121,7 +121,12 @@ public record UploadContents(
         : !refusal.isEmpty() && !isTextEntry();
   }
 
-  UploadContents receivedAt(long micros) {
+  public UploadContents withSources(List<Source> others) {
+    return new UploadContents(
+        name, origin, timing, hash, others, skipped, refusal, problems, packedFor);
+  }
+
+  public UploadContents receivedAt(long micros) {
     Timing changed = new Timing(timing.lms, timing.attempt, timing.attachment, timing.late, micros);
     return new UploadContents(
         name, origin, changed, hash, sources, skipped, refusal, problems, packedFor);

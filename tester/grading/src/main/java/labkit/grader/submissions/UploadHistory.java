@@ -1,30 +1,16 @@
 package labkit.grader.submissions;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toList;
-
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import labkit.grader.submissions.UploadContents.Timing;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One student's uploads from every batch so far. Grading always considers all of them, so the
- * result does not depend on how they were split into batches.
- *
- * @param assignment null unless an earlier kit wrote the file; not used
- * @param files what became of each Java file, for the instructor to look up
+ * Combines one student's uploads from every batch so far. Grading always considers all of them, so
+ * the result does not depend on how they were split into batches.
  */
-public record UploadHistory(
-    @Nullable String assignment, Map<String, Fate> files, List<Arrival> uploads) {
+public final class UploadHistory {
 
-  public UploadHistory(Map<String, Fate> files, List<Arrival> uploads) {
-    this(/* assignment= */ null, files, uploads);
-  }
+  private UploadHistory() {}
 
   /**
    * An upload, and how it reached the grader.
@@ -88,24 +74,6 @@ public record UploadHistory(
               .findFirst()
               .map(old -> seenAgain(old, new Arrival(batch, nextRound, upload)))
               .orElse(new Arrival(batch, nextRound, upload)));
-    }
-    return all;
-  }
-
-  /** Adds the batches of another history that have an upload which this one lacks. */
-  public static List<Arrival> merge(List<Arrival> own, List<Arrival> other) {
-    Map<String, List<UploadContents>> batches =
-        other.stream()
-            .sorted(Comparator.comparingInt(Arrival::round))
-            .collect(
-                groupingBy(
-                    Arrival::batch, LinkedHashMap::new, mapping(Arrival::contents, toList())));
-    List<Arrival> all = own;
-    for (var batch : batches.entrySet()) {
-      if (batch.getValue().stream()
-          .anyMatch(it -> own.stream().noneMatch(old -> old.contents.isSameAs(it)))) {
-        all = add(all, batch.getKey(), batch.getValue());
-      }
     }
     return all;
   }

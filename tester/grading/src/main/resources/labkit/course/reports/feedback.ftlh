@@ -50,11 +50,11 @@
 
 <#switch result.status.name()>
 <#on "REFUSED">
-<@statusCard "failed" "Your submission breaks the submission policy">It was not run, so it earns no points. Run <code>make check-submission</code> to run the same checks yourself.</@statusCard>
+<@statusCard "failed" "Your submission breaks the submission policy">It was not run, so the tests give it no points. Run <code>make check-submission</code> to run the same checks yourself.</@statusCard>
 <#on "NOT_COMPILED">
-<@statusCard "failed" "Your submission does not compile">It was not run, so it earns no points. Check that you submitted every file that your solution needs.</@statusCard>
+<@statusCard "failed" "Your submission does not compile">It was not run, so the tests give it no points. Check that you submitted every file that your solution needs.</@statusCard>
 <#on "REVIEW">
-<@statusCard "warning" "The course staff must review your submission"><#if parts?has_content>The points below are provisional.<#else>It has not been run.</#if></@statusCard>
+<@statusCard "warning" result.lacksOnlyPoints()?then("The course staff have not finished grading", "The course staff must review your submission")><#if result.tests?has_content || result.skipped?has_content>The points below are provisional.<#else>It has not been run.</#if></@statusCard>
 <#on "INCOMPLETE">
 <@statusCard "warning" "Grading has not finished">You will get a grade once the course staff have finished grading.</@statusCard>
 <#default>
@@ -62,7 +62,7 @@
 <section class="card notice warning" id="decision">
 <h2>The course staff set your grade</h2>
 <p><bdi>${result.decision}</bdi></p>
-<#if parts?has_content><p class="faint">The points below come from the tests, and may not add up to your grade.</p></#if>
+<#if parts?has_content><p class="faint">The points below may not add up to your grade.</p></#if>
 </section>
 <#else>
 <#list view.statusReasons() as reason><p class="card notice warning"><bdi>${reason?cap_first}</bdi></p></#list>

@@ -4,10 +4,12 @@
 <#-- For each Triage.Concern: the badge's CSS class, the heading, and what to do. -->
 <#assign concerns = {
   "NEEDS_REVIEW": ["failed", "Needs review", "Read the reason, then correct the cause or set a grade with build/grade decide."],
-  "NO_RESULT": ["failed", "No result", "Run the grader again."],
+  "NO_RESULT": ["failed", "No result", "Correct the cause, and run the grader again."],
   "INCOMPLETE": ["failed", "Incomplete", "Run the grader again to resume; on Slurm, use submit.sh --missing."],
+  "NEEDS_POINTS": ["failed", "Needs points from you", "Enter them with build/grade points."],
   "EARLIER_PLAN": ["failed", "Graded with an earlier plan", "Run the grader again to update the grade."],
   "EARLIER_UPLOAD": ["warning", "Graded on an earlier upload", "These points count. Check whether the last attempt was meant to replace the code."],
+  "BACKDATED_COMMIT": ["warning", "Pushed late with an earlier date", "That commit does not count. The feedback page names it."],
   "REFUSED": ["warning", "Refused", "No points, unless the plan allows an exception."],
   "NOT_COMPILED": ["warning", "Does not compile", "No points. A file may be missing."],
   "BELOW_HALF": ["warning", "Below half of the points", "May need help."]
@@ -222,8 +224,12 @@
 <h2>Cost</h2>
 <#assign cost = view.cost()>
 <div class="card">
-<p>${page.count(cost.runs, "simulated run")} took ${cost.cpuHours?string("0.00")} CPU hours, or ${cost.meanMinutes?string("0.0")} CPU minutes for each submission that was run.</p>
-<#if cost.slowest??><p>The most expensive was <@link cost.slowest/>, at ${cost.slowestMinutes?string("0.0")} CPU minutes.</p></#if>
+<#if cost.slowest??>
+<p>${page.count(cost.runs, "simulated run")} took ${cost.total} of CPU time, or ${cost.mean} for each submission that was run.</p>
+<p>The most expensive was <@link cost.slowest/>, at ${cost.longest}.</p>
+<#else>
+<p>No tests have been run.</p>
+</#if>
 <p class="faint">Grading as a whole can take twice that, or more with few seeds: these figures leave out compiling, the audit and the search for replay commands.</p>
 </div>
 </section>

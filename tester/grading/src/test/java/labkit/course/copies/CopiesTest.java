@@ -62,7 +62,7 @@ class CopiesTest {
       submitRaft("s" + i, TestArchives.bytes(RAFT));
     }
 
-    ClassReport.write(out, testList, List.of());
+    ClassReport.write(ClassResults.read(out), testList, List.of());
 
     assertThat(Files.readString(out.resolve(ClassReport.NAME)))
         .containsSubsequence("id=\"copies\"", "6 submissions</summary>", "id=\"tests\"");
@@ -77,7 +77,7 @@ class CopiesTest {
     submit("idle2", CURRENT.skeletons());
     assertThat(copies()).containsExactly(new Copies("", List.of("raft"), List.of("ada", "bob")));
 
-    ClassReport.write(out, testList, List.of());
+    ClassReport.write(ClassResults.read(out), testList, List.of());
     String report = Files.readString(out.resolve(ClassReport.NAME));
     assertThat(StringUtils.substringBetween(report, "id=\"copies\"", "</section>"))
         .contains(">ada<", ">bob<")

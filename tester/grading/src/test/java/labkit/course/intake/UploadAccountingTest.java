@@ -19,13 +19,10 @@ import java.util.stream.IntStream;
 import labkit.Sampled;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.DefaultPlan;
-import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.TestList;
-import labkit.grader.submissions.Fate;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.TestArchives;
-import labkit.grader.submissions.UploadHistory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -167,20 +164,20 @@ class UploadAccountingTest {
   /** Grades the batches into a new folder, and returns whether the student gets a grade. */
   private boolean check(Path... batches) throws IOException {
     Path out = Files.createTempDirectory(folder, "out");
-    List<Submission> read = new ArrayList<>();
+    ResultsFolder results = new ResultsFolder(out);
+    TestList testList = TestList.read(CURRENT);
+    List<Reading> read = new ArrayList<>();
     for (Path source : batches) {
       try (Batch batch = new Batch(CURRENT, source)) {
-        BatchReader reader = new BatchReader(batch, new ResultsFolder(out));
+        BatchReader reader = new BatchReader(batch, results);
         assertThat(reader.rows()).hasSize(2);
-        read.addAll(
-            reader.read(reader.rows().subList(0, 1), plan, TestList.read(CURRENT), () -> {}));
+        String id = reader.rows().getFirst();
+        reader.deliver(id, plan, testList, /* replacesEarlier= */ false);
+        read.add(new RowReader(results, plan, testList).read(id).orElseThrow());
       }
-      Files.createDirectories(out.resolve(read.getLast().id()));
     }
-    Submission ada = read.getLast();
-    Map<String, Fate> fates =
-        JsonFile.read(out.resolve(".uploads/" + ada.id() + ".json"), UploadHistory.class).files();
-    assertThat(fates).hasSameSizeAs(allFiles);
+    Submission ada = read.getLast().submission();
+    assertThat(read.getLast().fates()).hasSameSizeAs(allFiles);
     if (ada.needsReview()) {
       return false;
     }

@@ -125,7 +125,7 @@ class ExportsTest {
             test.name(), test.failures().getFirst().run(), SeedSource.PUBLIC, "make rerun-it");
     new ReplaysFile(result("ada").submissionHash(), List.of(replay)).write(out.resolve("ada"));
 
-    Exports.write(format, out);
+    Exports.write(format, ClassResults.read(out), Visibility.VISIBLE);
 
     assertThat(FileTree.files(out.resolve("ada").resolve(ResultsFolder.EXPORTS)).getFirst())
         .content()
@@ -232,7 +232,7 @@ class ExportsTest {
   @Test
   void gradesTableHasOneRowPerSubmissionAndNoFormulas() throws IOException {
     SampleClass.write(out);
-    Exports.write(Exports.Format.CSV, out);
+    Exports.write(Exports.Format.CSV, ClassResults.read(out), Visibility.VISIBLE);
     List<CSVRecord> grades = read(out.resolve("grades.csv"));
     assertThat(grades).hasSize(19);
     assertThat(grades)
@@ -259,8 +259,8 @@ class ExportsTest {
   @Test
   void excelGetsTheSameTablesWithAByteOrderMark() throws IOException {
     SampleClass.write(out);
-    Exports.write(Exports.Format.CSV, out);
-    Exports.write(Exports.Format.EXCEL, out);
+    Exports.write(Exports.Format.CSV, ClassResults.read(out), Visibility.VISIBLE);
+    Exports.write(Exports.Format.EXCEL, ClassResults.read(out), Visibility.VISIBLE);
     for (String table : List.of("grades", "tests")) {
       String plain = Files.readString(out.resolve(table + ".csv"));
       assertThat(plain).doesNotStartWith("\uFEFF");
@@ -272,14 +272,14 @@ class ExportsTest {
   @ValueSource(strings = {"=", "+", "-", "@", "\uFF1D", "\uFF0B", "\uFF0D", "\uFF20", "\t=", " ="})
   void escapesCellsThatLookLikeFormulas(String sign) throws IOException {
     ClassResults missing =
-        new ClassResults(out, List.of(), List.of(new ClassResults.Missing(sign + "1+1", "")));
+        new ClassResults(out, List.of(), List.of(new ClassResults.Missing(sign + "1+1", "")), /* isComputed= */ false);
     assertThat(CsvTables.grades(missing)).contains("\n'" + sign.strip() + "1+1,NO_RESULT");
   }
 
   @Test
   void testsTableHasOneRowPerSubmissionAndTest() throws IOException {
     SampleClass.write(out);
-    Exports.write(Exports.Format.CSV, out);
+    Exports.write(Exports.Format.CSV, ClassResults.read(out), Visibility.VISIBLE);
     List<CSVRecord> tests = read(out.resolve("tests.csv"));
     assertThat(tests).hasSize(14 * 8);
     assertThat(tests)
@@ -297,7 +297,7 @@ class ExportsTest {
     SampleClass.write(out);
     Path stale = out.resolve("review").resolve("exports").resolve("gradescope.json");
     new GraderFiles(out.resolve("review")).write(stale, "from an earlier grading run");
-    List<String> notes = Exports.write(Exports.Format.GRADESCOPE, out);
+    List<String> notes = Exports.write(Exports.Format.GRADESCOPE, ClassResults.read(out), Visibility.VISIBLE);
     assertThat(notes)
         .map(note -> note.replaceFirst(":.*", ""))
         .containsExactlyInAnyOrder("broken", "waiting", "incomplete", "review");

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalDouble;
 import labkit.ProjectLayout;
+import labkit.course.results.ClassResults;
 import labkit.events.Report;
 import labkit.events.Report.Line;
 import labkit.events.Report.Role;
@@ -18,6 +19,7 @@ import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
+import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Audit;
 import labkit.grader.grades.SubmissionResult.Cost;
@@ -300,7 +302,7 @@ class PageOrderTest {
             withScore("ada", 10),
             withScore("bob", 4),
             withScore("cal", 1),
-            withScore("dee", 9).asOutdated(),
+            Samples.outdated(withScore("dee", 9)),
             withScore("eve", 10).withoutGrade(Status.REVIEW, "audit failed", Audit.NOT_RUN));
 
     assertThat(page.substring(page.indexOf("id=\"attention\""), page.indexOf("id=\"bugs\"")))
@@ -347,7 +349,7 @@ class PageOrderTest {
     for (SubmissionResult result : results) {
       result.write(out.resolve(result.id()));
     }
-    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT), List.of());
+    ClassReport.write(ClassResults.read(out), TestList.read(ProjectLayout.CURRENT), List.of());
     return Files.readString(out.resolve(ClassReport.NAME));
   }
 

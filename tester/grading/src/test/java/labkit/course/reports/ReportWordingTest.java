@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import labkit.GoldenFile;
 import labkit.ProjectLayout;
+import labkit.course.results.ClassResults;
 import labkit.grader.grades.SampleClass;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
@@ -30,7 +31,7 @@ class ReportWordingTest {
     for (SubmissionResult result : results()) {
       result.write(out.resolve(result.id()));
     }
-    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT), List.of());
+    ClassReport.write(ClassResults.read(out), TestList.read(ProjectLayout.CURRENT), List.of());
     StringBuilder all = new StringBuilder(text(out.resolve("report.html")));
     for (String id : IDS) {
       all.append("\n\n").append(text(out.resolve(id).resolve("feedback/index.html")));

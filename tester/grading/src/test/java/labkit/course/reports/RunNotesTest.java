@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import labkit.ProjectLayout;
+import labkit.course.results.ClassResults;
 import labkit.events.Notice;
 import labkit.grader.grades.JournalLine;
 import labkit.grader.grades.NoteGroup;
@@ -91,8 +92,8 @@ class RunNotesTest {
     String key = NoteGroup.shownFor(result).getFirst().note().groupingKey();
     Replay replay = new Replay(COMMITS, 2, SeedSource.PUBLIC, "make SEED=17 raft1", key);
     new ReplaysFile(result.submissionHash(), List.of(replay)).write(folder);
-    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT), List.of());
-    Exports.write(Exports.Format.GRADESCOPE, out);
+    ClassReport.write(ClassResults.read(out), TestList.read(ProjectLayout.CURRENT), List.of());
+    Exports.write(Exports.Format.GRADESCOPE, ClassResults.read(out), Visibility.VISIBLE);
 
     assertThat(SubmissionResult.read(folder)).isEqualTo(result);
     assertThat(folder.resolve("feedback/index.html"))

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import labkit.ProjectLayout;
+import labkit.course.results.ClassResults;
 import labkit.grader.GoldenEntries;
 import labkit.grader.grades.JournalLine;
 import labkit.grader.grades.Plan;
@@ -118,9 +119,9 @@ class SkippedRunsTest {
     Path folder = out.resolve("ada");
 
     result.write(folder);
-    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT), List.of());
-    Exports.write(Exports.Format.CSV, out);
-    Exports.write(Exports.Format.GRADESCOPE, out);
+    ClassReport.write(ClassResults.read(out), TestList.read(ProjectLayout.CURRENT), List.of());
+    Exports.write(Exports.Format.CSV, ClassResults.read(out), Visibility.VISIBLE);
+    Exports.write(Exports.Format.GRADESCOPE, ClassResults.read(out), Visibility.VISIBLE);
 
     assertThat(folder.resolve(SubmissionResult.NAME)).content().contains("\"format\": 2");
     assertThat(SubmissionResult.read(folder)).isEqualTo(result);

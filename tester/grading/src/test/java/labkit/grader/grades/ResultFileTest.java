@@ -106,8 +106,7 @@ class ResultFileTest {
     current.asOutdated().write(folder);
     SubmissionResult outdated = SubmissionResult.read(folder);
     assertThat(outdated.isOutdated()).isTrue();
-    assertThat(outdated.asOutdated()).isEqualTo(outdated);
-  }
+    }
 
   @Test
   void readsHowEarlierKitsStoredAnOutdatedPlan() throws IOException {

@@ -25,7 +25,6 @@ import labkit.grader.grades.Plan.StopRules;
 import labkit.grader.grades.RunJournal.CountedRuns;
 import labkit.grader.grades.StoredRun.GradingIdentity;
 import labkit.grader.grades.StoredRun.RunKey;
-import labkit.sandbox.Isolation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +48,7 @@ class RunJournalTest {
     assertThat(journal.find(key(1))).contains(passed("TestX", 1));
     assertThat(journal.find(key(2)).orElseThrow().reason()).isEqualTo("it \"failed\"\nat 3\u2028");
     assertThat(journal.find(key(3))).isEmpty();
-    assertThat(journal.problems()).isEmpty();
+    assertThat(journal.corruptLines()).isEmpty();
     assertThat(journal.cpuSeconds()).isEqualTo(0.4);
   }
 
@@ -76,7 +75,7 @@ class RunJournalTest {
     Files.writeString(file, "\uFEFF" + Files.readString(file).strip().replace("\n", "\r\n"));
 
     assertThat(read().size()).isEqualTo(2);
-    assertThat(read().problems()).isEmpty();
+    assertThat(read().corruptLines()).isEmpty();
   }
 
   @Test
@@ -139,7 +138,7 @@ class RunJournalTest {
       assertThat(journal.find(key(1))).isPresent();
       assertThat(journal.find(key(2))).as("byte %d", at).isEmpty();
       assertThat(journal.find(key(3))).isPresent();
-      assertThat(journal.problems()).isNotEmpty();
+      assertThat(journal.corruptLines()).isNotEmpty();
     }
   }
 
@@ -163,33 +162,7 @@ class RunJournalTest {
     RunJournal journal = read();
 
     assertThat(journal.size()).isEqualTo(1);
-    WORDING.assertMatches("runs of other grading runs", String.join("\n", journal.problems()));
-  }
-
-  @Test
-  void ignoresRunsWithWeakerIsolation() throws IOException {
-    StoredRun run = passed("TestX", 1);
-    StoredRun unisolated =
-        new StoredRun(
-            IDENTITY,
-            run.key(),
-            Isolation.NONE,
-            run.outcome(),
-            "",
-            "",
-            "",
-            null,
-            "h",
-            1,
-            1,
-            1,
-            1,
-            null);
-    write("a", unisolated);
-
-    assertThat(read().find(key(1))).isEmpty();
-    assertThat(RunJournal.read(folder, IDENTITY, Isolation.NONE).find(key(1))).contains(unisolated);
-  }
+    }
 
   @Test
   void treatsConflictingOutcomesAsAFailure() throws IOException {
@@ -296,6 +269,6 @@ class RunJournalTest {
   }
 
   private RunJournal read() throws IOException {
-    return RunJournal.read(folder, IDENTITY, Isolation.BOX);
+    return RunJournal.read(folder, run -> run.identity().equals(IDENTITY));
   }
 }

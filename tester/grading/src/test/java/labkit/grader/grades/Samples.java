@@ -71,6 +71,11 @@ public final class Samples {
         /* notes= */ null);
   }
 
+  /** The result as a kit before 2.1.0 kept it after a change to the plan. */
+  public static SubmissionResult outdated(SubmissionResult result) {
+    return result.asOutdated();
+  }
+
   /** A copy of the plan with these per-submission allowances. */
   public static Plan allowing(Plan plan, Map<String, List<String>> allowed) {
     return new Plan(
@@ -84,6 +89,7 @@ public final class Samples {
         allowed,
         plan.givenPackages(),
         plan.testsVersion(),
-        /* changes= */ null);
+        /* changes= */ null,
+        plan.byHand());
   }
 }

@@ -43,7 +43,7 @@ class ClassReportTest {
 
   /** Writes all pages, and returns one of them. */
   private String page(String file) throws IOException {
-    ClassReport.write(out, TestList.read(CURRENT), List.of());
+    ClassReport.write(ClassResults.read(out), TestList.read(CURRENT), List.of());
     return Files.readString(out.resolve(file));
   }
 
@@ -183,7 +183,7 @@ class ClassReportTest {
   void writesAReportForAnEmptyClass() throws IOException {
     Path empty = out.resolve("perfect-0").resolve("src");
     Files.createDirectories(empty);
-    ClassReport.write(empty, TestList.read(CURRENT), List.of());
+    ClassReport.write(ClassResults.read(empty), TestList.read(CURRENT), List.of());
     assertThat(Files.readString(empty.resolve("report.html")))
         .contains("id=\"bugs\"")
         .contains("There are no submissions.")

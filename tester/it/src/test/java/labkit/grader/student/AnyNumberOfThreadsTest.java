@@ -33,6 +33,7 @@ import labkit.grader.grades.PartProgress;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.StoredRun;
+import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.submissions.Submission;
 import labkit.runner.ProgressLine;
 import labkit.sandbox.Isolation;
@@ -203,9 +204,9 @@ class AnyNumberOfThreadsTest {
         SubmissionGrader compiler =
             new SubmissionGrader(settings, ada, Optional.empty(), _ -> {}, 1);
         compiler.prepare(runner.sandbox());
-        compiler.writeResult();
+        compiler.finish(Optional.empty());
       }
-      return IntakeFile.read(settings.resultsFolder().submissionFolder("ada")).orElseThrow();
+      return ada.intake(settings.kit().hash(), Status.GRADED, List.of());
     }
 
     private static void report(LiveReport live, SubmissionRuns runs) {

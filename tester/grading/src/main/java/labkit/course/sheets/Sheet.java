@@ -1,4 +1,4 @@
-package labkit.course.gradebook;
+package labkit.course.sheets;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -27,7 +27,7 @@ import org.apache.commons.csv.QuoteMode;
 import org.apache.commons.lang3.StringUtils;
 
 /** A CSV file as an LMS or a spreadsheet saved it. Its cells can be changed in memory. */
-final class Sheet {
+public final class Sheet {
 
   private static final int MAX_ROWS = 100_000;
   private static final int MAX_CELLS = 3_000_000;
@@ -46,7 +46,7 @@ final class Sheet {
   private final List<Integer> idColumns;
 
   /** A row of cells. Two rows with the same cells are not equal. */
-  static final class Row {
+  public static final class Row {
 
     private final int number;
     private final List<String> cells;
@@ -57,12 +57,12 @@ final class Sheet {
     }
 
     /** Counts from 1, as a spreadsheet does. */
-    int number() {
+    public int number() {
       return number;
     }
 
     /** The cell's {@link Sheet#normalize normalized} text; empty if the row is too short. */
-    String get(int column) {
+    public String get(int column) {
       return normalize(raw(column));
     }
 
@@ -70,7 +70,7 @@ final class Sheet {
       return column < cells.size() ? cells.get(column) : "";
     }
 
-    void set(int column, String text) {
+    public void set(int column, String text) {
       while (cells.size() <= column) {
         cells.add("");
       }
@@ -90,7 +90,7 @@ final class Sheet {
   private record Header(char delimiter, Row row) {}
 
   /** Reads a file whose header is the first row with a heading for an ID column. */
-  Sheet(Path file, Predicate<String> isIdHeading) throws IOException {
+  public Sheet(Path file, Predicate<String> isIdHeading) throws IOException {
     this.file = file;
     if (Files.notExists(file)) {
       throw error("file not found");
@@ -167,42 +167,46 @@ final class Sheet {
   // ---- Contents
 
   /** Removes the differences that nobody can see: extra spaces, and Unicode's normal forms. */
-  static String normalize(String text) {
+  public static String normalize(String text) {
     return Normalizer.normalize(SPACES.matcher(text).replaceAll(" ").strip(), Normalizer.Form.NFC);
   }
 
   /** Quotes a cell for a message. */
-  static String quote(String text) {
+  public static String quote(String text) {
     return '"' + PlainText.sanitizeLine(text, 80) + '"';
   }
 
-  UsageException error(String problem) {
+  public Path file() {
+    return file;
+  }
+
+  public UsageException error(String problem) {
     return new UsageException(file + ": " + problem);
   }
 
   /** The columns with a fitting heading, or the one that the instructor has chosen. */
-  List<Integer> idColumns() {
+  public List<Integer> idColumns() {
     return idColumns;
   }
 
-  char delimiter() {
+  public char delimiter() {
     return delimiter;
   }
 
-  int width() {
+  public int width() {
     return header.cells.size();
   }
 
-  String heading(int column) {
+  public String heading(int column) {
     return header.get(column);
   }
 
-  List<Integer> columns(Predicate<String> hasHeading) {
+  public List<Integer> columns(Predicate<String> hasHeading) {
     return IntStream.range(0, width()).filter(i -> hasHeading.test(heading(i))).boxed().toList();
   }
 
   /** The column with this heading, in any letter case. Throws if there are several. */
-  Optional<Integer> column(String heading) {
+  public Optional<Integer> column(String heading) {
     List<Integer> found = columns(normalize(heading)::equalsIgnoreCase);
     if (found.size() > 1) {
       throw error(
@@ -213,11 +217,11 @@ final class Sheet {
   }
 
   /** The rows below the header that are not empty. */
-  List<Row> body() {
+  public List<Row> body() {
     return rows.stream().skip(header.number).filter(row -> row.width() > 0).toList();
   }
 
-  int addColumn(String heading) {
+  public int addColumn(String heading) {
     int column = width();
     header.set(column, heading);
 
@@ -225,19 +229,19 @@ final class Sheet {
   }
 
   /** Whether the file itself lacks this column. */
-  boolean isAdded(int column) {
+  public boolean isAdded(int column) {
     return column >= originalWidth;
   }
 
   // ---- Writing
 
   /** These rows and columns below the header, with the original's encoding and delimiter. */
-  byte[] toOriginalFormat(List<Row> chosen, Collection<Integer> columns) throws IOException {
+  public byte[] toOriginalFormat(List<Row> chosen, Collection<Integer> columns) throws IOException {
     return print(chosen, columns, delimiter).getBytes(markedCharset.orElse(UTF_8));
   }
 
   /** The same in the format that Canvas and Moodle import: UTF-8 with commas. */
-  byte[] toImportFormat(List<Row> chosen, Collection<Integer> columns) throws IOException {
+  public byte[] toImportFormat(List<Row> chosen, Collection<Integer> columns) throws IOException {
     return print(chosen, columns, ',').getBytes(UTF_8);
   }
 
