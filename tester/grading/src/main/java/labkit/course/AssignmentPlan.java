@@ -37,7 +37,8 @@ record AssignmentPlan(Assignment assignment, TestList testList) {
 
   private boolean hasOwnFile() throws IOException {
     Path file = assignment.planFile();
-    return Files.exists(file) && (Files.notExists(copyFile()) || !Files.isSameFile(file, copyFile()));
+    return Files.exists(file)
+        && (Files.notExists(copyFile()) || !Files.isSameFile(file, copyFile()));
   }
 
   /** Opens the grades under the plan as it is now. Call it with the folder's lock. */
@@ -70,7 +71,9 @@ record AssignmentPlan(Assignment assignment, TestList testList) {
     PlanFile.requireUniqueKeys(file);
     Plan plan = PlanFile.readUnchecked(file);
     for (KitRecord kit : KitRecord.readAll(results().path())) {
-      if (plan.tests().map(PlannedTest::name).anyMatch(it -> !testList.has(it) && kit.tests().containsKey(it))) {
+      if (plan.tests()
+          .map(PlannedTest::name)
+          .anyMatch(it -> !testList.has(it) && kit.tests().containsKey(it))) {
         return plan;
       }
     }
@@ -90,7 +93,8 @@ record AssignmentPlan(Assignment assignment, TestList testList) {
     }
     return Optional.of(
             "note: the grades in %s follow %s, for %s, and not %s"
-                .formatted(results().path(), copyFile(), followed.writtenFor(), assignment.planFile()))
+                .formatted(
+                    results().path(), copyFile(), followed.writtenFor(), assignment.planFile()))
         .filter(_ -> plan.name().equals(followed.name()) && !plan.equals(followed));
   }
 
@@ -98,7 +102,9 @@ record AssignmentPlan(Assignment assignment, TestList testList) {
 
   /** Throws if the plan has been edited too, since nothing tells which of the two should count. */
   void adoptEditedCopy() throws IOException {
-    if (results().isInitialized() && hasOwnFile() && new GraderFiles(results().path()).isEdited(copyFile())) {
+    if (results().isInitialized()
+        && hasOwnFile()
+        && new GraderFiles(results().path()).isEdited(copyFile())) {
       results().locks().run(this::adoptWithLock);
     }
   }
@@ -110,7 +116,8 @@ record AssignmentPlan(Assignment assignment, TestList testList) {
     Plan copy = PlanFile.read(copyFile(), testList);
     Plan plan = PlanFile.readUnchecked(file);
     if (!plan.equals(copy)) {
-      if (!plan.name().equals(copy.name()) || !files.hasWritten(copyFile(), PlanFile.format(plan))) {
+      if (!plan.name().equals(copy.name())
+          || !files.hasWritten(copyFile(), PlanFile.format(plan))) {
         throw new UsageException(
             "%s and the grader's copy, %s, have been edited in different ways; copy the one that should count over the other"
                 .formatted(file, copyFile()));
@@ -139,7 +146,10 @@ record AssignmentPlan(Assignment assignment, TestList testList) {
 
   /** There are several if someone has copied in another assignment's results. */
   private List<String> gradedNames() throws IOException {
-    return KitRecord.readAll(results().path()).stream().map(KitRecord::assignment).distinct().toList();
+    return KitRecord.readAll(results().path()).stream()
+        .map(KitRecord::assignment)
+        .distinct()
+        .toList();
   }
 
   /**
@@ -155,11 +165,16 @@ record AssignmentPlan(Assignment assignment, TestList testList) {
       throw new UsageException(
           "%s has the grades for %s, but %s is the plan for %s; %s"
               .formatted(
-                  results().path(), names.getFirst(), assignment.planFile(), requested.name(), advice()));
+                  results().path(),
+                  names.getFirst(),
+                  assignment.planFile(),
+                  requested.name(),
+                  advice()));
     }
     Optional<Plan> stored =
         PlanFile.tryRead(copyFile(), testList).filter(it -> it.name().equals(requested.name()));
-    if (stored.isPresent() && !isCorrectionOf(stored.get(), requested.keepingTests(testList::has))) {
+    if (stored.isPresent()
+        && !isCorrectionOf(stored.get(), requested.keepingTests(testList::has))) {
       throw new UsageException(
           "%s has grades for other parts or tests than those in %s; %s. If it is the same assignment, copy %2$s over %s"
               .formatted(results().path(), assignment.planFile(), advice(), copyFile()));

@@ -213,7 +213,8 @@ final class ClassImport {
       messages.add(Submission.STARTER_CODE_NOTE);
     }
     for (String message : messages) {
-      results.announce(submission.id() + ": " + PlainText.sanitizeLine(message, MAX_MESSAGE_LENGTH));
+      results.announce(
+          submission.id() + ": " + PlainText.sanitizeLine(message, MAX_MESSAGE_LENGTH));
     }
   }
 }

@@ -55,7 +55,10 @@ import picocli.CommandLine.Parameters;
     })
 final class CollectCommand extends GraderCommand.Subcommand {
 
-  @Parameters(index = "0", paramLabel = "PLAN", description = "The assignment's name, or its plan's file.")
+  @Parameters(
+      index = "0",
+      paramLabel = "PLAN",
+      description = "The assignment's name, or its plan's file.")
   private String plan = "";
 
   @Parameters(
@@ -80,7 +83,10 @@ final class CollectCommand extends GraderCommand.Subcommand {
   @Option(names = "--key", paramLabel = "FILE", description = GraderCommand.HELP_KEY)
   private @Nullable Path key;
 
-  @Option(names = "--out", paramLabel = "FOLDER", description = "The results folder; default: marks, beside the plan.")
+  @Option(
+      names = "--out",
+      paramLabel = "FOLDER",
+      description = "The results folder; default: marks, beside the plan.")
   private @Nullable Path out;
 
   private boolean needsAttention;
@@ -93,10 +99,12 @@ final class CollectCommand extends GraderCommand.Subcommand {
     ResultsFolder results = assignment.results();
     results.requireSupportedFormats();
     GradingSettings settings = new RunOptions().readSettings(project(), assignment, machine());
-    Path scratch = Files.createTempDirectory(Files.createDirectories(project().graderTarget()), "collect-");
+    Path scratch =
+        Files.createTempDirectory(Files.createDirectories(project().graderTarget()), "collect-");
     try {
       Collector collector =
-          new Collector(results, settings.plan(), Lab.packagesOf(settings.labs()), scratch, Limits.DEFAULT);
+          new Collector(
+              results, settings.plan(), Lab.packagesOf(settings.labs()), scratch, Limits.DEFAULT);
       List<String> ids = roster.students().stream().map(Student::id).toList();
       Enrollment enrollment = new Enrollment(assignment, settings);
       enrollment.withLock(
@@ -118,7 +126,11 @@ final class CollectCommand extends GraderCommand.Subcommand {
         return GraderCommand.EXIT_INCOMPLETE;
       }
       ClassResults all =
-          OpenAssignment.call(results.path().toAbsolutePath().toString(), key, project(), OpenAssignment::showNewFacts);
+          OpenAssignment.call(
+              results.path().toAbsolutePath().toString(),
+              key,
+              project(),
+              OpenAssignment::showNewFacts);
       summarize(all, Set.copyOf(ids), failures);
     } finally {
       FileTree.delete(scratch);
@@ -140,10 +152,12 @@ final class CollectCommand extends GraderCommand.Subcommand {
   private void summarize(ClassResults all, Set<String> ids, Map<String, String> failures)
       throws IOException {
     Map<Basis, List<String>> idsByBasis = new EnumMap<>(Basis.class);
-    for (SubmissionResult result : all.results().stream().filter(it -> ids.contains(it.id())).toList()) {
+    for (SubmissionResult result :
+        all.results().stream().filter(it -> ids.contains(it.id())).toList()) {
       String id = result.id();
       Optional<GradedCommit> commit = all.readAboutFile(result).map(AboutFile::commit);
-      commit.ifPresent(it -> idsByBasis.computeIfAbsent(it.basis(), _ -> new ArrayList<>()).add(id));
+      commit.ifPresent(
+          it -> idsByBasis.computeIfAbsent(it.basis(), _ -> new ArrayList<>()).add(id));
       List<String> problems =
           IntakeFile.read(all.folder(result))
               .filter(intake -> intake.submissionHash().isEmpty() && !result.isDecided())
@@ -153,12 +167,15 @@ final class CollectCommand extends GraderCommand.Subcommand {
         needsAttention = true;
         System.out.println(id + ": " + problems.getFirst());
       } else if (failures.containsKey(id)) {
-        System.out.printf("%s: cannot read the repository, but what it had earlier counts: %s%n", id, failures.get(id));
+        System.out.printf(
+            "%s: cannot read the repository, but what it had earlier counts: %s%n",
+            id, failures.get(id));
       }
     }
     all.missing().forEach(row -> System.out.println(row.id() + ": " + row.reason()));
     needsAttention |= !all.missing().isEmpty() || idsByBasis.containsKey(Basis.LATER_ONE_BACKDATED);
-    idsByBasis.forEach((basis, some) -> System.out.println(describe(basis) + ": " + ClassImport.abbreviate(some)));
+    idsByBasis.forEach(
+        (basis, some) -> System.out.println(describe(basis) + ": " + ClassImport.abbreviate(some)));
     System.out.printf(
         "the commits are listed in %s; to grade them, run make grade PLAN=%s%s%n",
         all.resultsFolder().resolve("commits.csv"),
@@ -169,9 +186,11 @@ final class CollectCommand extends GraderCommand.Subcommand {
   private static String describe(Basis basis) {
     return switch (basis) {
       case SEEN_IN_TIME -> "seen by the deadline";
-      case DATE_ONLY -> "first seen after the deadline, so only the commit's date says that it was on time";
+      case DATE_ONLY ->
+          "first seen after the deadline, so only the commit's date says that it was on time";
       case PROVISIONAL -> "not due yet, so collect again after the deadline";
-      case LATER_ONE_BACKDATED -> "pushed a commit after the deadline with an earlier date, which does not count";
+      case LATER_ONE_BACKDATED ->
+          "pushed a commit after the deadline with an earlier date, which does not count";
       case CHOSEN_BY_STAFF -> "chosen in the roster";
     };
   }

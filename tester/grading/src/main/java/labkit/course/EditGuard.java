@@ -63,7 +63,8 @@ record EditGuard(ResultsFolder results) {
     }
     for (String id : ids) {
       Path path = results.submissionFolder(id);
-      if (!new GraderFiles(path).hasChecksums() && !GeneratedFolder.open(path).changes().isEmpty()) {
+      if (!new GraderFiles(path).hasChecksums()
+          && !GeneratedFolder.open(path).changes().isEmpty()) {
         throw new UsageException(
             "%s is not a results folder, and grading would overwrite %s; choose another folder with --out"
                 .formatted(results.path(), path));

@@ -19,7 +19,9 @@ import org.apache.commons.io.function.IOSupplier;
 /** Prepares an assignment's results folder for new facts about some students. */
 record Enrollment(Assignment assignment, GradingSettings requested) {
 
-  /** Holds the folder's lock during an action. Refuses a person's own folder before adding to it. */
+  /**
+   * Holds the folder's lock during an action. Refuses a person's own folder before adding to it.
+   */
   <T> T withLock(IOSupplier<List<String>> ids, IOSupplier<T> action) throws IOException {
     ResultsFolder results = assignment.results();
     if (!FileTree.entries(results.path()).isEmpty() && !results.locks().haveBeenUsed()) {

@@ -50,10 +50,7 @@ final class GradebookCommand extends GraderCommand.Subcommand {
       description = "The column to fill in. Default: Grade, or the one named after the plan.")
   private @Nullable String column;
 
-  @Option(
-      names = "--id-column",
-      paramLabel = "HEADING",
-      description = GraderCommand.HELP_ID_COLUMN)
+  @Option(names = "--id-column", paramLabel = "HEADING", description = GraderCommand.HELP_ID_COLUMN)
   private @Nullable String idColumn;
 
   @Option(
@@ -72,7 +69,8 @@ final class GradebookCommand extends GraderCommand.Subcommand {
     ClassOutputs outputs = new ClassOutputs(open.results());
     ClassResults all = outputs.refresh(grades);
     GradebookOptions options = new GradebookOptions(column, idColumn, points);
-    GradebookFindings findings = GradebookExport.write(all, grades.plan(), grades.testList(), file, options);
+    GradebookFindings findings =
+        GradebookExport.write(all, grades.plan(), grades.testList(), file, options);
     System.out.print(findings.text());
     ClassOutputs.printAuditWarnings(all, grades.testList());
     // A waiver under a mistyped ID leaves its student with the wrong grade.
@@ -99,6 +97,7 @@ final class GradebookCommand extends GraderCommand.Subcommand {
     return Optional.of(
             "note: the tests, the kit or the JDK have changed since the class was graded; to use them, run the grader again")
         .filter(_ ->
-            !now.buildHash(plan, grades.testList()).equals(used.buildHash(plan, grades.testList())));
+            !now.buildHash(plan, grades.testList())
+                .equals(used.buildHash(plan, grades.testList())));
   }
 }

@@ -286,7 +286,8 @@ public final class GraderCommand {
           ClassResults all = new ClassOutputs(results).refresh(open.grades());
           Exports.write(format, all, shown).forEach(System.err::println);
           ClassOutputs.printAuditWarnings(all, open.grades().testList());
-          System.err.println("the exports are in " + Exports.describeLocation(format, results.path()));
+          System.err.println(
+              "the exports are in " + Exports.describeLocation(format, results.path()));
           return EXIT_OK;
         });
   }

@@ -67,7 +67,8 @@ record HiddenSeedReplays(Assignment assignment, Grades grades, SeedKey key) {
   /** Finds a submission's run on one of a test's seeds, which are numbered from 1. */
   GradedRun find(String submissionId, String test, int seedNumber) throws IOException {
     int seeds =
-        grades.plan()
+        grades
+            .plan()
             .test(test)
             .orElseThrow(() -> new UsageException("the plan has no test " + test))
             .seeds();
@@ -125,7 +126,8 @@ record HiddenSeedReplays(Assignment assignment, Grades grades, SeedKey key) {
       replays.removeIf(replay -> withheld.contains(replay.test()));
       new ReplaysFile(result.submissionHash(), replays).write(all.folder(result));
     }
-    new ClassOutputs(results).writeReports(all, grades.testList()); // adds the commands to the feedback pages
+    new ClassOutputs(results)
+        .writeReports(all, grades.testList()); // adds the commands to the feedback pages
     return all.results().size();
   }
 

@@ -81,7 +81,9 @@ final class PointsCommand extends GraderCommand.Subcommand {
       }
     }
     ClassResults all = open.showNewFacts();
-    System.out.printf("read the points for %s%n", Plurals.of(sheet.entries().size(), "submission", "submissions"));
+    System.out.printf(
+        "read the points for %s%n",
+        Plurals.of(sheet.entries().size(), "submission", "submissions"));
     plan.handParts().forEach(part -> listMissing(part, all));
     for (SubmissionResult result : all.results()) {
       if (!result.isDecided() && !grades.decisions(result.id()).isEmpty()) {
@@ -100,7 +102,8 @@ final class PointsCommand extends GraderCommand.Subcommand {
             .map(SubmissionResult::id)
             .toList();
     if (!ids.isEmpty()) {
-      System.out.printf("%s still has no points for %s%n", part.name(), ClassImport.abbreviate(ids));
+      System.out.printf(
+          "%s still has no points for %s%n", part.name(), ClassImport.abbreviate(ids));
     }
   }
 }

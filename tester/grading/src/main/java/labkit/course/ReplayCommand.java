@@ -119,14 +119,16 @@ final class ReplayCommand extends GraderCommand.Subcommand {
       throw notCompiled();
     } else if (!new StoredClasses(folder).areFrom(code)) {
       throw new UsageException(
-          "the classes in %s are not from the graded code; grade again to restore them".formatted(folder));
+          "the classes in %s are not from the graded code; grade again to restore them"
+              .formatted(folder));
     }
     KitClasses kit = machine().openKit(project());
     RewrittenClassCache.ensureCached(); // a sandboxed worker cannot write it
     GradingSettings settings =
         new GradingSettings(plan, tests, kit, SeedKey.PUBLIC, plan.isolation(), results, machine());
     Optional<Finding> finding = mode.isAudit ? Optional.of(audit(settings)) : Optional.empty();
-    List<String> lines = finding.isPresent() ? describe(finding.get()) : simulate(settings, run, isGradedRun());
+    List<String> lines =
+        finding.isPresent() ? describe(finding.get()) : simulate(settings, run, isGradedRun());
     if (!new StoredClasses(folder).areFrom(code)) {
       throw new UsageException(id + " was regraded during the replay; rerun the command");
     }
@@ -158,7 +160,8 @@ final class ReplayCommand extends GraderCommand.Subcommand {
                 seedNumber,
                 compiledRaft(grades.plan(), grades.testList(), open.results().submissionFolder(id)),
                 "");
-    return new Subject(grades, earned.intake(), run, earned.result().audit().tests().contains(test));
+    return new Subject(
+        grades, earned.intake(), run, earned.result().audit().tests().contains(test));
   }
 
   /** With a key, --timeline asks for the graded run too. */

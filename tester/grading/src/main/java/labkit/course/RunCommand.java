@@ -62,7 +62,8 @@ final class RunCommand extends GraderCommand.Subcommand {
 
   @Option(
       names = "--replace",
-      description = "Counts only this batch for the students in --only, and none of their other work.")
+      description =
+          "Counts only this batch for the students in --only, and none of their other work.")
   private boolean replacesEarlier;
 
   @Option(
@@ -113,7 +114,8 @@ final class RunCommand extends GraderCommand.Subcommand {
     Assignment assignment = batch.findAssignment();
     ResultsFolder results = assignment.results();
     GradingSettings requested = batch.options.createSettings(project(), assignment, machine());
-    Imported imported = batch.run(assignment, requested, new Request(only, replacesEarlier, !skipsReports));
+    Imported imported =
+        batch.run(assignment, requested, new Request(only, replacesEarlier, !skipsReports));
     GradingSettings settings = imported.settings();
     List<Submission> chosen = imported.submissions();
     if (!imported.unfinished().isEmpty()) {
@@ -167,7 +169,8 @@ final class RunCommand extends GraderCommand.Subcommand {
     return results
         .locks()
         .call(() -> {
-          ClassResults all = new AssignmentPlan(assignment, settings.testList()).openGrades().current();
+          ClassResults all =
+              new AssignmentPlan(assignment, settings.testList()).openGrades().current();
           new ClassOutputs(results).writeReports(all, settings.testList());
           return all;
         });

@@ -45,7 +45,9 @@ final class SharedLocks {
     // Each line has a device, a mount point, a type and options. Later mounts hide earlier ones.
     return mounts.reversed().stream()
         .map(line -> StringUtils.split(line, ' '))
-        .filter(fields -> (folder + "/").startsWith(Strings.CS.appendIfMissing(fields[1].replace("\\040", " "), "/")))
+        .filter(fields ->
+            (folder + "/")
+                .startsWith(Strings.CS.appendIfMissing(fields[1].replace("\\040", " "), "/")))
         .max(Comparator.comparingInt(fields -> fields[1].length()))
         .stream()
         .flatMap(fields -> Arrays.stream(fields[3].split(",")))

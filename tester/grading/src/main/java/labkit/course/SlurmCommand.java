@@ -90,17 +90,30 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     ResultsFolder results = assignment.results();
     SharedLocks.require(results.path());
     for (String script : SCRIPTS) {
-      new GraderFiles(results.path()).requireUnedited(results.path().resolve(FOLDER).resolve(script));
+      new GraderFiles(results.path())
+          .requireUnedited(results.path().resolve(FOLDER).resolve(script));
     }
     GradingSettings requested = batch.options.readSettings(project(), assignment, machine());
-    Imported imported = batch.run(assignment, requested, new Request(List.of(), /* replacesEarlier= */ false, /* writesReports= */ true));
+    Imported imported =
+        batch.run(
+            assignment,
+            requested,
+            new Request(List.of(), /* replacesEarlier= */ false, /* writesReports= */ true));
     GradingSettings settings = imported.settings();
     Path script =
         queued == null ? write(results.path(), variables(assignment, settings.isolation())) : null;
     // The job that merges the results may be lost too.
-    results.locks().run(() -> new ClassOutputs(results).writeReports(Grades.latest(settings).current(), settings.testList()));
+    results
+        .locks()
+        .run(() ->
+            new ClassOutputs(results)
+                .writeReports(Grades.latest(settings).current(), settings.testList()));
     if (script == null) {
-      String ids = asLines(queued == Selection.ALL ? imported.submissions().stream().map(Submission::id).toList() : imported.unfinished());
+      String ids =
+          asLines(
+              queued == Selection.ALL
+                  ? imported.submissions().stream().map(Submission::id).toList()
+                  : imported.unfinished());
       new GraderFiles(results.path()).write(results.path().resolve(FOLDER).resolve("queued"), ids);
       return GraderCommand.EXIT_OK;
     }
@@ -114,14 +127,22 @@ final class SlurmCommand extends GraderCommand.Subcommand {
 
   private Map<String, Object> variables(Assignment assignment, Isolation isolation) {
     return Map.of(
-        "KIT", project().root().toAbsolutePath(),
-        "SUBMISSIONS", batch.source == null ? "" : batch.source.toAbsolutePath(),
-        "PLAN", assignment.planFile().toAbsolutePath(),
-        "KEY", assignment.keyFile().toAbsolutePath(),
-        "ISOLATION", isolation,
-        "CPUS", cpus,
-        "MEMORY", memory,
-        "MINUTES", Math.max(1, minutes));
+        "KIT",
+        project().root().toAbsolutePath(),
+        "SUBMISSIONS",
+        batch.source == null ? "" : batch.source.toAbsolutePath(),
+        "PLAN",
+        assignment.planFile().toAbsolutePath(),
+        "KEY",
+        assignment.keyFile().toAbsolutePath(),
+        "ISOLATION",
+        isolation,
+        "CPUS",
+        cpus,
+        "MEMORY",
+        memory,
+        "MINUTES",
+        Math.max(1, minutes));
   }
 
   /** Writes the scripts with their variables, and returns the one that submits the jobs. */

@@ -30,7 +30,10 @@ final class Worklist {
     this.settings = settings;
     grades =
         new Grades(
-            settings.resultsFolder(), settings.plan(), settings.testList(), settings.calculator().kit());
+            settings.resultsFolder(),
+            settings.plan(),
+            settings.testList(),
+            settings.calculator().kit());
   }
 
   /** With the given packages: those that students got precompiled. */
@@ -51,7 +54,9 @@ final class Worklist {
       return Optional.empty();
     }
     Submission submission =
-        settings.kit().addGivenPackages(reading.get().submission(), settings.plan().givenPackages());
+        settings
+            .kit()
+            .addGivenPackages(reading.get().submission(), settings.plan().givenPackages());
     requireUneditedSources(submission);
     submissions.add(submission.spooledTo(spool));
     if (result.get().status() == Status.INCOMPLETE) {
@@ -78,7 +83,8 @@ final class Worklist {
 
   /** A row that is in use may be half written. Compiling checks it again. */
   private void requireUneditedSources(Submission submission) throws IOException {
-    try (Closeable lock = settings.resultsFolder().locks().tryLockRow(submission.id()).orElse(null)) {
+    try (Closeable lock =
+        settings.resultsFolder().locks().tryLockRow(submission.id()).orElse(null)) {
       if (lock != null) {
         new SubmissionBuild(settings, submission).requireUnedited();
       }

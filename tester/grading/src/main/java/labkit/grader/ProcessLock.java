@@ -21,7 +21,9 @@ import org.apache.commons.lang3.ObjectUtils;
  * it.
  */
 final class ProcessLock implements Closeable {
-  /** Each pause is this much longer than the last, so that many waiters do not swamp a file server. */
+  /**
+   * Each pause is this much longer than the last, so that many waiters do not swamp a file server.
+   */
   private static final Duration PAUSE_STEP = Duration.ofMillis(5);
 
   private static final Duration MAX_PAUSE = Duration.ofSeconds(1);

@@ -37,8 +37,9 @@ import labkit.grader.grades.TestVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The grader's output folder, called OUT in messages and comments. It has one subfolder, or <i>row</i>,
- * per submission, and holds all the {@link Facts} that it takes to compute grades or resume grading.
+ * The grader's output folder, called OUT in messages and comments. It has one subfolder, or
+ * <i>row</i>, per submission, and holds all the {@link Facts} that it takes to compute grades or
+ * resume grading.
  */
 public record ResultsFolder(Path path) {
 

@@ -13,9 +13,9 @@ import org.apache.commons.io.function.IORunnable;
 import org.apache.commons.io.function.IOSupplier;
 
 /**
- * Lets commands share a results folder. The <i>folder's lock</i> is held briefly, to add facts that depend on
- * others, or to write the files that are derived from them. A <i>row's
- * lock</i> is held while that student's code is compiled or run.
+ * Lets commands share a results folder. The <i>folder's lock</i> is held briefly, to add facts that
+ * depend on others, or to write the files that are derived from them. A <i>row's lock</i> is held
+ * while that student's code is compiled or run.
  *
  * <p>Lock order: a row's lock, then the folder's. Nobody waits for a row while holding a lock.
  */

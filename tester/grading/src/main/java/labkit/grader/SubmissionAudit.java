@@ -59,11 +59,7 @@ public final class SubmissionAudit {
     void add(String test, @Nullable String failure, AuditFile soFar) throws IOException;
   }
 
-  public SubmissionAudit(
-      GradingSettings settings,
-      IntakeFile intake,
-      Audits audits,
-      Store store) {
+  public SubmissionAudit(GradingSettings settings, IntakeFile intake, Audits audits, Store store) {
     this.store = store;
     this.settings = settings;
     this.intake = intake;

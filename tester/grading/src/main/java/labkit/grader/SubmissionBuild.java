@@ -51,7 +51,10 @@ public record SubmissionBuild(GradingSettings settings, Submission submission) {
     Prepared prepared =
         new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
             .build(
-                submission, folder(), settings.plan().allowedCode(submission.id()), settings.labs());
+                submission,
+                folder(),
+                settings.plan().allowedCode(submission.id()),
+                settings.labs());
     if (prepared.intake().isRunnable()) {
       classes.label(submission.hash());
     }

@@ -215,7 +215,8 @@ public final class SubmissionGrader {
         settings,
         intake,
         calculator.earned(intake).audits(),
-        (test, failure, _) -> row.runIfCurrent(() -> calculator.recordAudit(id, hash, test, failure)));
+        (test, failure, _) ->
+            row.runIfCurrent(() -> calculator.recordAudit(id, hash, test, failure)));
   }
 
   /** Records what has kept the audit from finishing, if anything. */

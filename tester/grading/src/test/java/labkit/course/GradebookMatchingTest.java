@@ -118,7 +118,8 @@ class GradebookMatchingTest {
           .withoutGrade(status, "why", SubmissionResult.Audit.NOT_RUN)
           .write(row);
     }
-    Samples.outdated(SubmissionResult.read(course.out.resolve("old"))).write(course.out.resolve("old"));
+    Samples.outdated(SubmissionResult.read(course.out.resolve("old")))
+        .write(course.out.resolve("old"));
     Files.writeString(course.out.resolve("lost").resolve(SubmissionResult.NAME), "{");
 
     GradebookFindings findings = course.export("ID\n" + String.join("\n", ids));

@@ -35,8 +35,7 @@ class GradebookRoundTripTest {
   @Test
   void asksForAFreshDownload() throws IOException {
     Files.setLastModifiedTime(course.input, FileTime.fromMillis(0));
-    assertThatThrownBy(() ->
-            course.exportInput(GradedCourse.DEFAULTS))
+    assertThatThrownBy(() -> course.exportInput(GradedCourse.DEFAULTS))
         .isInstanceOf(UsageException.class)
         .hasMessageEndingWith("download it again");
     assertThat(grades()).isEqualTo(Map.of("101", "50"));

@@ -37,7 +37,9 @@ class KitVersionTest {
     IntakeFile intake =
         new IntakeFile("ada", "class/ada", "files", "kit", Status.REFUSED, List.of(), null);
     intake.write(folder);
-    new Scorer(plan, tests, "kit", "key", metadata.kitVersion()).score(intake, new RunJournal()).write(folder);
+    new Scorer(plan, tests, "kit", "key", metadata.kitVersion())
+        .score(intake, new RunJournal())
+        .write(folder);
     assertThat(GraderCommand.run("merge", out.toString()))
         .isEqualTo(GraderCommand.EXIT_PARTIALLY_GRADED);
     return SubmissionResult.read(folder);

@@ -146,7 +146,10 @@ class RosterTest {
     gradebook.grade(original);
     gradebook.grade(export("late", Map.of("ada.zip", 9)));
 
-    assertThat(gradebook.grade(original)).singleElement().asString().endsWith("--only ada --replace");
+    assertThat(gradebook.grade(original))
+        .singleElement()
+        .asString()
+        .endsWith("--only ada --replace");
     assertThat(gradebook.points()).containsOnly(entry("ada", 9));
 
     gradebook.grade(original, /* replacesEarlier= */ true);
@@ -242,7 +245,10 @@ class RosterTest {
     }
     Path elsewhere = folder.resolve("elsewhere");
     new Gradebook(elsewhere, GradedCourse.TESTS).grade(export("late", Map.of(second, 9)));
-    FileTree.copy(elsewhere.resolve(row), folder.resolve("out").resolve(row), StandardCopyOption.REPLACE_EXISTING);
+    FileTree.copy(
+        elsewhere.resolve(row),
+        folder.resolve("out").resolve(row),
+        StandardCopyOption.REPLACE_EXISTING);
 
     for (int repeat = 0; repeat < 2; repeat++) {
       gradebook.grade(original);

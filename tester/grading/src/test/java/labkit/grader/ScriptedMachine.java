@@ -102,12 +102,18 @@ public final class ScriptedMachine implements GradingMachine {
       if (Files.isDirectory(entry)) {
         Files.createSymbolicLink(copy, entry.toAbsolutePath());
       } else {
-        Files.writeString(copy, Files.readString(entry).replace(" " + test + "\n", "x " + test + "\n"));
+        Files.writeString(
+            copy, Files.readString(entry).replace(" " + test + "\n", "x " + test + "\n"));
       }
     }
     changedKit =
         new KitClasses(
-            kit.project(), kit.hash() + test, kit.reference(), folder, kit.adaptationsFolder(), kit.snapshot());
+            kit.project(),
+            kit.hash() + test,
+            kit.reference(),
+            folder,
+            kit.adaptationsFolder(),
+            kit.snapshot());
   }
 
   public void overload() {

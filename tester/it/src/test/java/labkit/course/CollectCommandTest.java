@@ -59,14 +59,21 @@ class CollectCommandTest extends GradingTestBase {
       environment.put(role + "DATE", "2020-01-%02dT12:00:00Z".formatted(day));
     }
     String output =
-        GradeCommand.shell(environment, "sh", "-ec", "cd \"$0\"; " + script, folder.resolve(id).toString());
+        GradeCommand.shell(
+            environment, "sh", "-ec", "cd \"$0\"; " + script, folder.resolve(id).toString());
     assertThat(output).endsWith("status 0");
     return output.lines().toList().reversed().get(1);
   }
 
   private Output collect(String csv) throws Exception {
     Path roster = Files.writeString(folder.resolve("roster.csv"), csv.replace('|', '\n'));
-    return grade("collect", folder.resolve("plan.json").toString(), roster.toString(), "--deadline", DEADLINE, "--out=" + out);
+    return grade(
+        "collect",
+        folder.resolve("plan.json").toString(),
+        roster.toString(),
+        "--deadline",
+        DEADLINE,
+        "--out=" + out);
   }
 
   private double pointsOf(String id) throws Exception {
@@ -97,7 +104,9 @@ class CollectCommandTest extends GradingTestBase {
     collect("ID,Repository|ada,ada");
     String backdated = commit("ada", CORRECT, 10);
 
-    assertThat(collect("ID,Repository|ada,ada").combined()).contains("with an earlier date").endsWith("status 1");
+    assertThat(collect("ID,Repository|ada,ada").combined())
+        .contains("with an earlier date")
+        .endsWith("status 1");
     assertThat(pointsOf("ada")).isZero();
     assertThat(out.resolve("report.html")).content().contains("Pushed late with an earlier date");
 
@@ -135,7 +144,10 @@ class CollectCommandTest extends GradingTestBase {
   @Test
   void runsNothingAndFollowsNoLinkInARepository() throws Exception {
     commit("bob", CORRECT, 1);
-    git("bob", 2, "ln -s ../../../../../plan.json src/main/java/raft/Plan.java; git add -A; git commit -m link");
+    git(
+        "bob",
+        2,
+        "ln -s ../../../../../plan.json src/main/java/raft/Plan.java; git add -A; git commit -m link");
     Path trace = folder.resolve("ran");
 
     collect("ID,Repository|bob,bob|cy,ext::touch %s|dee,--upload-pack=touch %1$s".formatted(trace));
@@ -175,10 +187,12 @@ class CollectCommandTest extends GradingTestBase {
       RepositoryRoster roster = RepositoryRoster.read(file, null, deadline);
       Plan plan = PlanFile.readUnchecked(folder.resolve("plan.json"));
       Limits limits = new Limits(Duration.ofSeconds(1), Duration.ofSeconds(1));
-      Collector collector = new Collector(new ResultsFolder(out), plan, Set.of("raft"), folder, limits);
+      Collector collector =
+          new Collector(new ResultsFolder(out), plan, Set.of("raft"), folder, limits);
       collector.enter(roster, deadline, (_, _) -> {});
 
-      assertThat(collector.collect(roster)).containsExactly(Map.entry("bob", "git did not finish in 1 s"));
+      assertThat(collector.collect(roster))
+          .containsExactly(Map.entry("bob", "git did not finish in 1 s"));
     }
   }
 

@@ -102,7 +102,8 @@ final class CourseModel {
     other.students.forEach((id, theirs) -> {
       Student own = student(id);
       own.uploads.addAll(theirs.uploads);
-      theirs.seedsByUpload.forEach((upload, seeds) -> own.seedsByUpload.merge(upload, seeds, Math::max));
+      theirs.seedsByUpload.forEach(
+          (upload, seeds) -> own.seedsByUpload.merge(upload, seeds, Math::max));
       own.partlyRun.addAll(theirs.partlyRun);
       own.decisions.addAll(theirs.decisions);
       own.checkOffs.addAll(theirs.checkOffs);
@@ -148,7 +149,9 @@ final class CourseModel {
     Student student = student(id);
     boolean hasSecond = student.uploads.getLast() % 2 == 1 || rules.waived.contains(id);
     List<Integer> checkOff = pointsOf(student.checkOffs);
-    return 4 + (hasSecond ? rules.points : 0) + (rules.hasCheckOff && checkOff.size() == 1 ? checkOff.getFirst() : 0);
+    return 4
+        + (hasSecond ? rules.points : 0)
+        + (rules.hasCheckOff && checkOff.size() == 1 ? checkOff.getFirst() : 0);
   }
 
   /** A decision holds while this stays the same. */
@@ -157,7 +160,9 @@ final class CourseModel {
   }
 
   private static List<Act> standing(Set<Act> acts) {
-    return acts.stream().filter(act -> acts.stream().noneMatch(it -> it.known.contains(act))).toList();
+    return acts.stream()
+        .filter(act -> acts.stream().noneMatch(it -> it.known.contains(act)))
+        .toList();
   }
 
   private static List<Integer> pointsOf(Set<Act> acts) {

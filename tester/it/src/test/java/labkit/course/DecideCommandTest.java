@@ -56,7 +56,9 @@ class DecideCommandTest extends StoredResultsTestBase {
   void countsEvenIfTheTablesCannotBeWritten() throws Exception {
     Files.delete(out.resolve("ada/.cache.json"));
     Files.createDirectories(out.resolve("ada/.cache.json/in-the-way"));
-    assertThat(decide("1", "Shared state").combined()).contains("your change counts").endsWith("status 3");
+    assertThat(decide("1", "Shared state").combined())
+        .contains("your change counts")
+        .endsWith("status 3");
 
     FileTree.delete(out.resolve("ada/.cache.json"));
     grade("export", "autolab", out.toString());

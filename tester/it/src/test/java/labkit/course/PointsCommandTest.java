@@ -29,7 +29,8 @@ class PointsCommandTest extends StoredResultsTestBase {
   }
 
   private Output enter(String csv) throws Exception {
-    return grade("points", out.toString(), Files.writeString(folder.resolve("points.csv"), csv).toString());
+    return grade(
+        "points", out.toString(), Files.writeString(folder.resolve("points.csv"), csv).toString());
   }
 
   private Output fillIn() throws Exception {
@@ -41,7 +42,9 @@ class PointsCommandTest extends StoredResultsTestBase {
   void thereIsNoGradeUntilEveryPartHasPoints() throws Exception {
     assertThat(enter("Username;Design (10 pts);Comment\r\nada;7,5;Says <b>why</b>.\r\n").out())
         .contains("Check-off still has no points for ada");
-    assertThat(fillIn().combined()).contains("Check-off has not been graded yet").endsWith("status 1");
+    assertThat(fillIn().combined())
+        .contains("Check-off has not been graded yet")
+        .endsWith("status 1");
 
     assertThat(enter("ID,Design,Check-off\nada,,2\n").status()).isZero();
     assertThat(fillIn().status()).isZero();
@@ -73,12 +76,15 @@ class PointsCommandTest extends StoredResultsTestBase {
 
   @Test
   void findsCanvasUsersAndListsTheRowsThatMatchNobody() throws Exception {
-    TestArchives.put(submissions, "doejo_101_9001_lab.zip", Map.of("raft/Raft.java", TestArchives.RAFT));
+    TestArchives.put(
+        submissions, "doejo_101_9001_lab.zip", Map.of("raft/Raft.java", TestArchives.RAFT));
     run();
 
     Output output = enter("Name,ID,Design,Check-off\nJo Doe,101,1,1\nAda,Ada,2,2\n");
 
-    assertThat(output.combined()).contains("row 3: \"Ada\" matches no submission").endsWith("status 1");
+    assertThat(output.combined())
+        .contains("row 3: \"Ada\" matches no submission")
+        .endsWith("status 1");
     assertThat(result("doejo_101").points()).hasValue(6);
   }
 

@@ -60,7 +60,8 @@ final class RandomStaff {
     this.folder = Files.createDirectories(folder);
     this.statuses = statuses;
     random = new Random(new SplittableRandom(seed).nextLong());
-    desks = Stream.of("a", "b").map(name -> new Desk(folder.resolve(name), new CourseModel())).toList();
+    desks =
+        Stream.of("a", "b").map(name -> new Desk(folder.resolve(name), new CourseModel())).toList();
     writePlan(planFile());
   }
 
@@ -110,7 +111,8 @@ final class RandomStaff {
     List<String> ids = random.nextBoolean() ? IDS : List.of(pick(IDS));
     for (String id : ids) {
       int number = 1 + random.nextInt(UPLOADS);
-      byte[] code = TestArchives.bytes("package raft; class Raft {} // %s %d".formatted(id, number));
+      byte[] code =
+          TestArchives.bytes("package raft; class Raft {} // %s %d".formatted(id, number));
       TestArchives.put(
           batch,
           "%s_900%d_lab-%2$d.zip".formatted(id, number),
@@ -133,7 +135,14 @@ final class RandomStaff {
           }
         });
     Output output =
-        command(machine, "run", "--submissions=" + batch, "--plan=" + planFile(), "--out=" + desk.out, "--public-seeds=0", "--jobs=1");
+        command(
+            machine,
+            "run",
+            "--submissions=" + batch,
+            "--plan=" + planFile(),
+            "--out=" + desk.out,
+            "--public-seeds=0",
+            "--jobs=1");
     if (failure.get() != null) {
       throw new AssertionError("during a run", failure.get());
     }
@@ -162,8 +171,12 @@ final class RandomStaff {
     ScriptedMachine machine = new ScriptedMachine();
     machine.replyWith(run -> {
       beforeRun.run();
-      String code = Uncheck.get(() -> Files.readString(run.classes().resolve("../../src/raft/Raft.java").normalize()));
-      return run.task().test().endsWith("3B") && code.matches(".*[02468]") ? Reply.failure("no agreement") : Reply.PASS;
+      String code =
+          Uncheck.get(() ->
+              Files.readString(run.classes().resolve("../../src/raft/Raft.java").normalize()));
+      return run.task().test().endsWith("3B") && code.matches(".*[02468]")
+          ? Reply.failure("no agreement")
+          : Reply.PASS;
     });
     return machine;
   }
@@ -171,19 +184,24 @@ final class RandomStaff {
   /** As if a kill had come before it was written. */
   private void loseAFile(Desk desk) throws IOException {
     String row = pick(desk.model.ids().stream().sorted().toList()) + "/";
-    Files.deleteIfExists(desk.out.resolve(row + pick(List.of("result.json", "intake.json", "about.json", ".cache.json"))));
+    Files.deleteIfExists(
+        desk.out.resolve(
+            row + pick(List.of("result.json", "intake.json", "about.json", ".cache.json"))));
   }
 
   // ---- Other actions
 
   private void copy(Desk from, Desk to) throws IOException {
     boolean overwrites = random.nextInt(4) > 0;
-    history.add("copy %s%s".formatted(from.out.getFileName(), overwrites ? "" : " without overwriting"));
+    history.add(
+        "copy %s%s".formatted(from.out.getFileName(), overwrites ? "" : " without overwriting"));
     for (Path file : FileTree.files(from.out)) {
       Path copy = FileTree.withParents(to.out.resolve(from.out.relativize(file)));
-      // A journal or a list of checksums is complete once its command has ended.
-      if (overwrites || Files.notExists(copy) || file.toString().contains("checksums")) {
-        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+      // Each process has a list of checksums, which goes on growing while commands share a process.
+      boolean isList = file.getFileName().toString().startsWith("checksums-");
+      if (Files.notExists(copy) || (isList ? Files.size(file) > Files.size(copy) : overwrites)) {
+        Files.copy(
+            file, copy, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
       }
     }
     to.model.copyFrom(from.model);
@@ -192,8 +210,10 @@ final class RandomStaff {
   private void editPlan(String id) throws IOException {
     rules =
         switch (random.nextInt(4)) {
-          case 0 -> new Rules(pick(List.of(6, 16)), rules.seeds(), rules.waived(), rules.hasCheckOff());
-          case 1 -> new Rules(rules.points(), 3 - rules.seeds(), rules.waived(), rules.hasCheckOff());
+          case 0 ->
+              new Rules(pick(List.of(6, 16)), rules.seeds(), rules.waived(), rules.hasCheckOff());
+          case 1 ->
+              new Rules(rules.points(), 3 - rules.seeds(), rules.waived(), rules.hasCheckOff());
           case 2 -> new Rules(rules.points(), rules.seeds(), Set.of(id), rules.hasCheckOff());
           default -> new Rules(rules.points(), rules.seeds(), rules.waived(), !rules.hasCheckOff());
         };
@@ -207,9 +227,13 @@ final class RandomStaff {
 
   private void writePlan(Path file) throws IOException {
     String waivers =
-        rules.waived().stream().map("\"%s\": [\"TestBasicAgree3B\"]"::formatted).collect(Collectors.joining());
+        rules.waived().stream()
+            .map("\"%s\": [\"TestBasicAgree3B\"]"::formatted)
+            .collect(Collectors.joining());
     String byHand = rules.hasCheckOff() ? "\"byHand\": {\"Demo\": 5}," : "";
-    Files.writeString(file, Samples.forTheseTests(PLAN.formatted(rules.seeds(), waivers, byHand, rules.points())));
+    Files.writeString(
+        file,
+        Samples.forTheseTests(PLAN.formatted(rules.seeds(), waivers, byHand, rules.points())));
   }
 
   private void decide(Desk desk, String id) throws Exception {
@@ -231,7 +255,8 @@ final class RandomStaff {
       writePlan(planFile());
     }
     int points = random.nextInt(3);
-    Path file = Files.writeString(folder.resolve("points.csv"), "ID,Demo\n%s,%d\n".formatted(id, points));
+    Path file =
+        Files.writeString(folder.resolve("points.csv"), "ID,Demo\n%s,%d\n".formatted(id, points));
     history.add("check-off %s %d".formatted(id, points));
     Output output = command("points", desk.out.toString(), file.toString());
     assertThat(output.status()).as(output.combined()).isZero();
@@ -269,8 +294,11 @@ final class RandomStaff {
             expected.add(id + "," + grade.points());
           }
         });
-    assertThat(Files.readAllLines(Path.of(roster.toString().replace(".csv", "-graded.csv")))).isEqualTo(expected);
-    assertThat(output.status() == 0).as(output.combined()).isEqualTo(expected.size() == 1 + IDS.size());
+    assertThat(Files.readAllLines(Path.of(roster.toString().replace(".csv", "-graded.csv"))))
+        .isEqualTo(expected);
+    assertThat(output.status() == 0)
+        .as(output.combined())
+        .isEqualTo(expected.size() == 1 + IDS.size());
   }
 
   // ---- Checks
@@ -278,14 +306,18 @@ final class RandomStaff {
   /** Compares the table and each feedback page with the model, and returns the grades. */
   private SortedMap<String, Grade> checkTables(Desk desk) throws IOException {
     SortedMap<String, Grade> grades = new TreeMap<>();
-    for (String line : Files.readAllLines(desk.out.resolve("grades.csv")).stream().skip(1).toList()) {
+    for (String line :
+        Files.readAllLines(desk.out.resolve("grades.csv")).stream().skip(1).toList()) {
       List<String> cells = List.of(line.split(","));
       String id = cells.getFirst();
       Grade grade = new Grade(cells.get(1), (int) NumberUtils.toDouble(cells.get(2), -1));
       assertThat(grade).as(line).isIn(desk.model.possibleGrades(id, rules));
       assertThat(desk.out.resolve(id + "/feedback/index.html"))
           .content()
-          .contains(grade.points() < 0 ? "No grade yet" : "<b>%d of %d</b>".formatted(grade.points(), rules.total()));
+          .contains(
+              grade.points() < 0
+                  ? "No grade yet"
+                  : "<b>%d of %d</b>".formatted(grade.points(), rules.total()));
       grades.put(id, grade);
       statuses.add(grade.status());
     }
@@ -294,7 +326,8 @@ final class RandomStaff {
   }
 
   private static void assertStatus(Output output, Map<String, Grade> grades) {
-    int expected = grades.containsValue(Grade.INCOMPLETE) ? 3 : grades.containsValue(Grade.REVIEW) ? 1 : 0;
+    int expected =
+        grades.containsValue(Grade.INCOMPLETE) ? 3 : grades.containsValue(Grade.REVIEW) ? 1 : 0;
     assertThat(output.status()).as(output.combined()).isEqualTo(expected);
   }
 

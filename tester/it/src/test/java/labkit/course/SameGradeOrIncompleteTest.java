@@ -343,8 +343,10 @@ class SameGradeOrIncompleteTest {
       Path out, ScriptedMachine machine, int threads, Optional<TimeLimit> limit) throws Exception {
     GradingSettings settings = samples.create(plan, Files.createDirectories(out), machine);
     String errors =
-        GradeCommand.captureOutput(
-                () -> Grading.run(settings, importOnly(submissions, settings), threads, limit).orElseThrow().exitStatus())
+        GradeCommand.captureOutput(() ->
+                Grading.run(settings, importOnly(submissions, settings), threads, limit)
+                    .orElseThrow()
+                    .exitStatus())
             .err();
     assertThat(errors.lines().filter(line -> line.contains("rerun the same command")))
         .allMatch(line -> line.startsWith("the grader is interrupted;"));

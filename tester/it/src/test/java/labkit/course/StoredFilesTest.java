@@ -55,7 +55,9 @@ class StoredFilesTest {
             {"name": "small", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
               {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}
             """));
-    assertThat(errorsAndStatus("run", "--submissions=" + submissions, "--plan=" + plan, "--out=" + out))
+    assertThat(
+            errorsAndStatus(
+                "run", "--submissions=" + submissions, "--plan=" + plan, "--out=" + out))
         .endsWith("status 0");
   }
 

@@ -147,7 +147,13 @@ public final class CommitChoice {
                   shorten(commit.id()),
                   show(commit.date()),
                   show(lacking.get().start()),
-                  HOW_TO_CHOOSE + lacking.get().tip().map(it -> ", such as " + shorten(it.id()) + ", the last one seen in time").orElse("")));
+                  HOW_TO_CHOOSE
+                      + lacking
+                          .get()
+                          .tip()
+                          .map(
+                              it -> ", such as " + shorten(it.id()) + ", the last one seen in time")
+                          .orElse("")));
     }
     if (!isFinal) {
       return chosen(snapshot, Basis.PROVISIONAL, ", which was collected before the deadline");
@@ -224,7 +230,9 @@ public final class CommitChoice {
   /** The commits that count, or may after an extension, and whose files have not been fetched. */
   List<String> missingSnapshots() {
     Stream<String> candidates =
-        Stream.of(lastOnTime(), sightings.getLast().tip()).flatMap(Optional::stream).map(Commit::id);
+        Stream.of(lastOnTime(), sightings.getLast().tip())
+            .flatMap(Optional::stream)
+            .map(Commit::id);
     return Stream.concat(candidates, Stream.of(entries.value(COMMIT)))
         .filter(id -> !id.isEmpty() && snapshotOf(id).isEmpty())
         .distinct()

@@ -24,7 +24,8 @@ public final class Deadlines {
           "(?<date>\\d{4}-\\d\\d-\\d\\d)[T ](?<time>\\d\\d?:\\d\\d)(?<seconds>:\\d\\d)?"
               + " ?(?<offset>Z|[+-]\\d\\d(?::?\\d\\d)?)?");
 
-  private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx");
+  private static final DateTimeFormatter FORMAT =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx");
 
   private Deadlines() {}
 

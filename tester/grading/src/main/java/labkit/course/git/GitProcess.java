@@ -64,11 +64,14 @@ final class GitProcess implements Closeable {
     builder.environment().putAll(ENVIRONMENT);
     process = builder.start();
     var _ =
-        process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(_ -> {
-          hasTimedOut = true;
-          kill();
-          return process;
-        });
+        process
+            .onExit()
+            .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+            .exceptionally(_ -> {
+              hasTimedOut = true;
+              kill();
+              return process;
+            });
   }
 
   InputStream output() {

@@ -93,8 +93,7 @@ final class Repository implements Closeable {
   }
 
   private List<Commit> commits(String id, int count) throws IOException {
-    String output =
-        query("rev-list", "--timestamp", "--first-parent", "-" + count, id, "--");
+    String output = query("rev-list", "--timestamp", "--first-parent", "-" + count, id, "--");
     return COMMIT
         .matcher(output)
         .results()
@@ -111,8 +110,7 @@ final class Repository implements Closeable {
   UploadContents read(Commit commit, Set<String> labPackages) throws IOException {
     String solution = ProjectLayout.DEFAULT_SOLUTION + "/";
     boolean isProject =
-        !query("ls-tree", "-d", commit.id(), "--", ProjectLayout.DEFAULT_SOLUTION)
-            .isEmpty();
+        !query("ls-tree", "-d", commit.id(), "--", ProjectLayout.DEFAULT_SOLUTION).isEmpty();
     SubmissionEntry entry =
         SubmissionEntry.ofSources(
             "commit " + CommitChoice.shorten(commit.id()),

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 public record RepositoryRoster(Path file, Instant saved, List<Student> students) {
 
   private static final Predicate<String> IS_ID = heading("id|username");
-  private static final Predicate<String> IS_URL = heading("(student.)?(repository|repo)(.url)?|url");
+  private static final Predicate<String> IS_URL =
+      heading("(student.)?(repository|repo)(.url)?|url");
   private static final Pattern COMMIT_ID = Pattern.compile("\\p{XDigit}{7,64}");
   private static final Pattern CREDENTIALS = Pattern.compile("(?i)^(https?://)[^/]*@");
 

@@ -89,7 +89,8 @@ final class Visit {
 
   private void addSnapshots(Repository repository, Sighting sighting) throws IOException {
     Facts facts = new Facts(row);
-    for (String wanted : new CommitChoice(row, collector.plan(), List.of(sighting)).missingSnapshots()) {
+    for (String wanted :
+        new CommitChoice(row, collector.plan(), List.of(sighting)).missingSnapshots()) {
       Optional<Commit> commit = repository.find(wanted);
       if (commit.isPresent()) {
         UploadContents files = repository.read(commit.get(), collector.labPackages());

@@ -1,5 +1,6 @@
 /**
- * Collects students' work from their repositories. {@link labkit.course.git.Collector} records what each one holds, and {@link labkit.course.git.CommitChoice} works out which commit counts.
+ * Collects students' work from their repositories. {@link labkit.course.git.Collector} records what
+ * each one holds, and {@link labkit.course.git.CommitChoice} works out which commit counts.
  */
 @NullMarked
 package labkit.course.git;

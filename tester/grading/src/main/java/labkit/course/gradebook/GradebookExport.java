@@ -274,7 +274,8 @@ public final class GradebookExport {
     }
   }
 
-  private void listIfEdited(Path folder, Path file, IOSupplier<String> expected) throws IOException {
+  private void listIfEdited(Path folder, Path file, IOSupplier<String> expected)
+      throws IOException {
     if (new GraderFiles(folder).isEdited(file) && !GraderFiles.holds(file, expected.get())) {
       findings.add(Kind.UNUSED_EDIT, file.toString());
     }

@@ -44,7 +44,9 @@ final class IdIndex {
     return HEADING.matcher(heading.toLowerCase(Locale.ROOT).replaceAll("[ _.-]", "")).matches();
   }
 
-  /** Reads a file with a row for each student. {@code idColumn} is null unless the user names it. */
+  /**
+   * Reads a file with a row for each student. {@code idColumn} is null unless the user names it.
+   */
   static Sheet readSheet(Path file, @Nullable String idColumn) throws IOException {
     Sheet sheet =
         new Sheet(

@@ -28,7 +28,9 @@ record OutputFiles(Path resultsFolder, Path input) {
     }
   }
 
-  /** In the results folder if possible, to leave no hidden file among the instructor's downloads. */
+  /**
+   * In the results folder if possible, to leave no hidden file among the instructor's downloads.
+   */
   private static final String CHECKSUM_FOLDER = ".gradebook";
 
   Path path(Output output) {
@@ -38,7 +40,10 @@ record OutputFiles(Path resultsFolder, Path input) {
 
   /** Writes these outputs and deletes stale ones. Changes nothing if any of them was edited. */
   void write(Map<Output, byte[]> contents) throws IOException {
-    Path home = Files.isWritable(resultsFolder) ? resultsFolder : realPath(Output.GRADES).resolveSibling("");
+    Path home =
+        Files.isWritable(resultsFolder)
+            ? resultsFolder
+            : realPath(Output.GRADES).resolveSibling("");
     Path checksums = Files.createDirectories(home.resolve(CHECKSUM_FOLDER));
     GeneratedFolder generated = GeneratedFolder.open(checksums.toRealPath());
     List<Output> inTheWay = new ArrayList<>();
@@ -55,7 +60,7 @@ record OutputFiles(Path resultsFolder, Path input) {
       byte[] bytes = contents.get(output);
       if (bytes == null) {
         Files.deleteIfExists(path(output));
-      continue;
+        continue;
       }
       if (isInRepository()) {
         GitIgnore.add(realPath(output));

@@ -64,7 +64,9 @@ public final class PointsSheet {
                 .formatted(
                     student.number(),
                     Sheet.quote(layout.id(student)),
-                    ids.isEmpty() ? "matches no submission for certain" : "has several submissions"));
+                    ids.isEmpty()
+                        ? "matches no submission for certain"
+                        : "has several submissions"));
       }
     }
   }
@@ -85,7 +87,10 @@ public final class PointsSheet {
     Map<HandPart, Integer> found = new LinkedHashMap<>();
     for (HandPart part : parts) {
       String name = Sheet.normalize(part.name());
-      only(heading -> heading.equalsIgnoreCase(name) || ColumnHeading.parse(heading).hasTitle(name), name)
+      only(
+              heading ->
+                  heading.equalsIgnoreCase(name) || ColumnHeading.parse(heading).hasTitle(name),
+              name)
           .ifPresent(column -> found.put(part, column));
     }
     if (found.isEmpty()) {
@@ -97,11 +102,16 @@ public final class PointsSheet {
     List<Columns> all = new ArrayList<>();
     found.forEach((part, column) -> {
       requireSameMaximum(part, column);
-      String prefix = "(?:%s[ :_-]+)%s".formatted(Pattern.quote(Sheet.normalize(part.name())), found.size() == 1 ? "?" : "");
+      String prefix =
+          "(?:%s[ :_-]+)%s"
+              .formatted(Pattern.quote(Sheet.normalize(part.name())), found.size() == 1 ? "?" : "");
       Pattern heading = Pattern.compile("(?iu)" + prefix + COMMENT);
-      all.add(new Columns(part, column, only(heading.asMatchPredicate(), "comments on " + part.name())));
+      all.add(
+          new Columns(
+              part, column, only(heading.asMatchPredicate(), "comments on " + part.name())));
     });
-    if (found.size() > 1 && !sheet.columns(Pattern.compile("(?i)" + COMMENT).asMatchPredicate()).isEmpty()) {
+    if (found.size() > 1
+        && !sheet.columns(Pattern.compile("(?i)" + COMMENT).asMatchPredicate()).isEmpty()) {
       throw sheet.error(
           "say which part the comments are on, with a heading such as "
               + Sheet.quote(all.getFirst().part.name() + " comment"));
@@ -118,15 +128,22 @@ public final class PointsSheet {
   }
 
   private void requireSameMaximum(HandPart part, int column) {
-    List<String> stated = new ArrayList<>(List.of(ColumnHeading.parse(sheet.heading(column)).scale()));
+    List<String> stated =
+        new ArrayList<>(List.of(ColumnHeading.parse(sheet.heading(column)).scale()));
     sheet.body().stream()
         .filter(row -> RosterColumns.isMaximumRow(sheet, row))
         .forEach(row -> stated.add(row.get(column)));
     for (String maximum : stated) {
-      if (!maximum.isEmpty() && GradeColumn.parse(maximum).filter(it -> it.doubleValue() == part.maxPoints()).isEmpty()) {
+      if (!maximum.isEmpty()
+          && GradeColumn.parse(maximum)
+              .filter(it -> it.doubleValue() == part.maxPoints())
+              .isEmpty()) {
         throw sheet.error(
             "the file grades %s out of %s, but the plan gives it %s points"
-                .formatted(part.name(), Sheet.quote(maximum), PlainText.formatNumber(part.maxPoints(), 4)));
+                .formatted(
+                    part.name(),
+                    Sheet.quote(maximum),
+                    PlainText.formatNumber(part.maxPoints(), 4)));
       }
     }
   }
@@ -159,9 +176,15 @@ public final class PointsSheet {
       }
       String comment = columns.comments.map(student::get).orElse("");
       if (comment.length() > MAX_COMMENT_LENGTH) {
-        throw sheet.error("the comment in row %d has more than %,d characters".formatted(student.number(), MAX_COMMENT_LENGTH));
+        throw sheet.error(
+            "the comment in row %d has more than %,d characters"
+                .formatted(student.number(), MAX_COMMENT_LENGTH));
       } else if (!comment.isEmpty()) {
-        values.put(part.commentField(), comment.equalsIgnoreCase("none") ? "" : PlainText.sanitizeLine(comment, MAX_COMMENT_LENGTH));
+        values.put(
+            part.commentField(),
+            comment.equalsIgnoreCase("none")
+                ? ""
+                : PlainText.sanitizeLine(comment, MAX_COMMENT_LENGTH));
       }
     }
     return values;
@@ -174,7 +197,11 @@ public final class PointsSheet {
         .orElseThrow(() ->
             sheet.error(
                 "%s in row %d must be a number from 0 to %s, not %s"
-                    .formatted(part.name(), student.number(), PlainText.formatNumber(part.maxPoints(), 4), Sheet.quote(cell))));
+                    .formatted(
+                        part.name(),
+                        student.number(),
+                        PlainText.formatNumber(part.maxPoints(), 4),
+                        Sheet.quote(cell))));
   }
 
   /** The members of a group share a submission, so they must not have different values. */
@@ -183,7 +210,8 @@ public final class PointsSheet {
     values.forEach((field, value) -> {
       if (!known.computeIfAbsent(field, _ -> value).equals(value)) {
         throw sheet.error(
-            "row %d and an earlier row both belong to %s, but disagree on the %s".formatted(student.number(), id, field));
+            "row %d and an earlier row both belong to %s, but disagree on the %s"
+                .formatted(student.number(), id, field));
       }
     });
   }

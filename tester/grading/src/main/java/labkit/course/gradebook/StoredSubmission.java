@@ -75,7 +75,8 @@ record StoredSubmission(
       Optional<String> files = IntakeFile.read(folder).map(IntakeFile::submissionHash);
       Optional<SubmissionResult> current =
           each.getValue()
-              .filter(result -> all.isComputed() || files.equals(Optional.of(result.submissionHash())));
+              .filter(
+                  result -> all.isComputed() || files.equals(Optional.of(result.submissionHash())));
       submissions.add(
           new StoredSubmission(
               id,

@@ -49,7 +49,6 @@ public final class BatchReader {
     return owners;
   }
 
-
   /**
    * Records what the batch holds for one row.
    *

@@ -29,7 +29,9 @@ import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.UploadHistory.Arrival;
 import org.apache.commons.lang3.StringUtils;
 
-/** Works out the code to grade from the facts in a row: its deliveries and its collected commits. */
+/**
+ * Works out the code to grade from the facts in a row: its deliveries and its collected commits.
+ */
 public final class RowReader {
 
   private static final List<String> KINDS =
@@ -166,7 +168,10 @@ public final class RowReader {
       return collected;
     }
     return new Reading(
-        uploaded.submission().forReview("there is both an upload and a repository; choose the upload with --replace, or a commit in the roster"),
+        uploaded
+            .submission()
+            .forReview(
+                "there is both an upload and a repository; choose the upload with --replace, or a commit in the roster"),
         Optional.empty(),
         uploaded.fates(),
         List.of("this student also has a repository; " + DeliveredUploads.howToChoose(id)),

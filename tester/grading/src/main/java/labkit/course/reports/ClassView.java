@@ -290,7 +290,8 @@ public record ClassView(
   private static Cell cell(SubmissionResult result, String partName) {
     return result.parts().stream()
         .filter(part -> part.name().equals(partName))
-        .filter(part -> part.byHand() == null ? !result.tests().isEmpty() : part.byHand() == ByHand.GRADED)
+        .filter(part ->
+            part.byHand() == null ? !result.tests().isEmpty() : part.byHand() == ByHand.GRADED)
         .findFirst()
         .map(part ->
             new Cell(
@@ -308,8 +309,7 @@ public record ClassView(
    * @param slowest null if nothing was run
    */
   public record Cost(
-      int runs,
-      String total, String mean, @Nullable SubmissionLink slowest, String longest) {}
+      int runs, String total, String mean, @Nullable SubmissionLink slowest, String longest) {}
 
   public Cost cost() {
     List<SubmissionResult> results =

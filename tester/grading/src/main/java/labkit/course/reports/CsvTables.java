@@ -181,7 +181,9 @@ final class CsvTables {
       all.readAboutFile(result)
           .map(AboutFile::commit)
           .ifPresent(it ->
-              rows.add(List.of(result.id(), it.id(), it.date(), it.firstSeen(), it.deadline(), it.basis())));
+              rows.add(
+                  List.of(
+                      result.id(), it.id(), it.date(), it.firstSeen(), it.deadline(), it.basis())));
     }
     List<String> header = List.of("id", "commit", "date", "first_seen", "deadline", "basis");
     return rows.isEmpty() ? "" : table(header, rows);

@@ -164,7 +164,9 @@ final class FeedbackText {
     return "  replay: " + Occurrence.commandOf(replay);
   }
 
-  /** The first invariant violation, with a label if it is only suspected; empty if there is none. */
+  /**
+   * The first invariant violation, with a label if it is only suspected; empty if there is none.
+   */
   static String firstViolation(String firstWrong, int maxLength) {
     StoredViolation violation = StoredViolation.decode(firstWrong);
     return PlainText.sanitizeLine(

@@ -37,8 +37,8 @@ import org.apache.commons.io.function.Uncheck;
 
 /**
  * A class's grades under one plan. Each is a function of that plan and of the facts in the
- * student's row; see {@link Row#compute}. Whenever a grade is asked for, the row's files are brought
- * up to date, unless the folder is read-only. Not thread-safe.
+ * student's row; see {@link Row#compute}. Whenever a grade is asked for, the row's files are
+ * brought up to date, unless the folder is read-only. Not thread-safe.
  */
 public final class Grades implements StoredGrades {
 
@@ -65,7 +65,10 @@ public final class Grades implements StoredGrades {
     Optional<KitRecord> kit =
         KitRecord.find(folder.path(), plan, Optional.of(settings.seedKey().hash()));
     return new Grades(
-        folder, plan, settings.testList(), kit.isPresent() ? kit.get() : settings.calculator().kit());
+        folder,
+        plan,
+        settings.testList(),
+        kit.isPresent() ? kit.get() : settings.calculator().kit());
   }
 
   @Override
@@ -208,12 +211,18 @@ public final class Grades implements StoredGrades {
       update.store.run();
       update.problems.forEach(problem -> problems.accept(update.result.id() + ": " + problem));
     }
-    return new ClassResults(folder().path(), updates.stream().map(Update::result).toList(), missing, /* isComputed= */ true);
+    return new ClassResults(
+        folder().path(),
+        updates.stream().map(Update::result).toList(),
+        missing,
+        /* isComputed= */ true);
   }
 
   private static String describe(IOException e) {
     return e.getMessage()
-        + (e instanceof BrokenFileException ? "; copy it again, or delete it and redo that step" : "");
+        + (e instanceof BrokenFileException
+            ? "; copy it again, or delete it and redo that step"
+            : "");
   }
 
   // ---- Decisions

@@ -86,7 +86,8 @@ record RowFiles(ResultsFolder results, String id) {
 
   /** Call this last, so that a crash cannot vouch for old files. */
   void writeCache(String uploadInputs, Upload upload, String inputs) throws IOException {
-    JsonFile.writeCache(folder().resolve(CACHE), new Cache(uploadInputs, upload, inputs, checksum()));
+    JsonFile.writeCache(
+        folder().resolve(CACHE), new Cache(uploadInputs, upload, inputs, checksum()));
   }
 
   void write(Row row) throws IOException {
@@ -131,8 +132,10 @@ record RowFiles(ResultsFolder results, String id) {
             .findFirst()
             .orElse(parent.resolve((kept.size() + 1) + suffix));
     for (String name : List.of("src", "feedback", SubmissionResult.NAME)) {
-      if (Files.exists(folder().resolve(name)) && Files.notExists(copy.resolve(SubmissionResult.NAME))) {
-        FileTree.copy(folder().resolve(name), copy.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+      if (Files.exists(folder().resolve(name))
+          && Files.notExists(copy.resolve(SubmissionResult.NAME))) {
+        FileTree.copy(
+            folder().resolve(name), copy.resolve(name), StandardCopyOption.REPLACE_EXISTING);
       }
     }
     return copy;

@@ -1,5 +1,6 @@
 /**
- * A class's grades, for the reports, the gradebook and the check for copies. Start with {@link labkit.course.results.Grades}.
+ * A class's grades, for the reports, the gradebook and the check for copies. Start with {@link
+ * labkit.course.results.Grades}.
  */
 @NullMarked
 package labkit.course.results;

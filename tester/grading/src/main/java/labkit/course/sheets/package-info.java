@@ -1,6 +1,4 @@
-/**
- * Reads and writes CSV files as learning management systems and spreadsheets save them.
- */
+/** Reads and writes CSV files as learning management systems and spreadsheets save them. */
 @NullMarked
 package labkit.course.sheets;
 

@@ -21,7 +21,8 @@ public record StoredUpload(UploadContents summary, String sources) {
 
   public static StoredUpload attach(UploadContents upload, Facts facts) throws IOException {
     return new StoredUpload(
-        upload.withSources(List.of()), facts.attach(ATTACHMENT_KIND, new Sources(upload.sources())));
+        upload.withSources(List.of()),
+        facts.attach(ATTACHMENT_KIND, new Sources(upload.sources())));
   }
 
   public UploadContents load(Facts facts) throws IOException {

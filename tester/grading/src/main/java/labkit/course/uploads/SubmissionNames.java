@@ -22,7 +22,9 @@ public final class SubmissionNames {
 
   /** Matches the grader's own files, which sit next to the result folders named after the ids. */
   private static final Pattern RESERVED_NAME =
-      Pattern.compile(".*\\.(?:csv|html|json|jsonl|log|tmp)|" + Pattern.quote(Facts.FOLDER), Pattern.CASE_INSENSITIVE);
+      Pattern.compile(
+          ".*\\.(?:csv|html|json|jsonl|log|tmp)|" + Pattern.quote(Facts.FOLDER),
+          Pattern.CASE_INSENSITIVE);
 
   private static final Pattern UNSAFE_CHARACTERS = Pattern.compile("[^A-Za-z0-9_]+");
   private static final Pattern WINDOWS_DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);

@@ -78,7 +78,7 @@ public final class SubmissionReader {
     uploads.stream().map(it -> it.contents().hash()).distinct().sorted().forEach(uploadHash::add);
     return new Submission(
         sender.id(),
- sender.name(),
+        sender.name(),
         origin(),
         Submission.inMemory(files),
         refusals,

@@ -184,7 +184,10 @@ public record KitClasses(
     TaskInstrumenter.instrumentFolder(referenceClasses, List.of());
     Files.write(
         newFolder.resolve(TEST_HASHES),
-        KitHash.of(project).byTest(TestList.read(project), newFolder.resolve(TESTS)).entrySet().stream()
+        KitHash.of(project)
+            .byTest(TestList.read(project), newFolder.resolve(TESTS))
+            .entrySet()
+            .stream()
             .map(test -> test.getValue() + " " + test.getKey())
             .toList());
   }

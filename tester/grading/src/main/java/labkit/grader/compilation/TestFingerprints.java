@@ -88,7 +88,8 @@ final class TestFingerprints {
       classes.put(name, model);
       Map<Boolean, List<MethodModel>> byOptional =
           model.methods().stream().collect(Collectors.partitioningBy(it -> isOptional(it, tests)));
-      pieces.put(name, pieceOf(model, byOptional.getOrDefault(false, List.of()), /* hasFields= */ true));
+      pieces.put(
+          name, pieceOf(model, byOptional.getOrDefault(false, List.of()), /* hasFields= */ true));
       byOptional.getOrDefault(true, List.of()).stream()
           .collect(Collectors.groupingBy(method -> method.methodName().stringValue()))
           .forEach((method, all) -> {

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param commit null unless the code was collected from a repository
  */
 public record AboutFile(
-    String id, String name, List<String> allowed, List<String> notes, @Nullable GradedCommit commit) {
+    String id,
+    String name,
+    List<String> allowed,
+    List<String> notes,
+    @Nullable GradedCommit commit) {
 
   public static final String NAME = "about.json";
 

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * A fact about a row: how one test's audit ended.
  *
  * @param inputs a hash of everything that the outcome depends on
- * @param failure empty after a pass; null if the test fails too often in simulation to show anything
+ * @param failure empty after a pass; null if the test fails too often in simulation to show
+ *     anything
  */
 public record AuditRecord(
     String test, String inputs, Isolation isolation, @Nullable String failure) {

@@ -62,8 +62,8 @@ public final class Entries {
   public Optional<String> findConflict(String field) {
     return Optional.of(values(field))
         .filter(values -> values.size() > 1)
-        .map(values ->
-            "members of staff disagree on the %s: %s".formatted(field, describe(values)));
+        .map(
+            values -> "members of staff disagree on the %s: %s".formatted(field, describe(values)));
   }
 
   private static String describe(List<String> values) {
@@ -81,7 +81,8 @@ public final class Entries {
   public record Outcome(boolean wasRefused, String message) {}
 
   /**
-   * Gives a field a value, unless someone has entered another since. Call it with the folder's lock.
+   * Gives a field a value, unless someone has entered another since. Call it with the folder's
+   * lock.
    *
    * @param saved when the file with this value was saved
    */
@@ -96,7 +97,8 @@ public final class Entries {
           "kept %s as the %s, because the file is older; to change that, save the file again"
               .formatted(describe(earlier), field));
     }
-    facts.add(KIND, new Entry(assignment, field, value, of(field).stream().map(Fact::name).toList()));
+    facts.add(
+        KIND, new Entry(assignment, field, value, of(field).stream().map(Fact::name).toList()));
     standing = facts.standing(KIND, Entry.class);
     return new Outcome(
         /* wasRefused= */ false,

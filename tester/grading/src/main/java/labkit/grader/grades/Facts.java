@@ -122,7 +122,12 @@ public record Facts(Path owner) {
 
   static String stateOf(Path file) throws IOException {
     BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-    return file.getFileName() + " " + attributes.size() + " " + attributes.lastModifiedTime() + "\n";
+    return file.getFileName()
+        + " "
+        + attributes.size()
+        + " "
+        + attributes.lastModifiedTime()
+        + "\n";
   }
 
   // ---- Adding
@@ -143,7 +148,8 @@ public record Facts(Path owner) {
   public void addIfNew(String kind, Record content) throws IOException {
     List<String> earlier = names(kind);
     if (earlier.isEmpty()
-        || !content.equals(JsonFile.read(folder().resolve(earlier.getLast()), content.getClass()))) {
+        || !content.equals(
+            JsonFile.read(folder().resolve(earlier.getLast()), content.getClass()))) {
       add(kind, content);
     }
   }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code intake.json} in a submission's results folder: the outcome of reading, compiling and
- * verifying a submission. {@code
- * submissionHash}, the hash of those files, is empty if the upload was refused before compiling.
+ * verifying a submission. {@code submissionHash}, the hash of those files, is empty if the upload
+ * was refused before compiling.
  *
  * @param source the path of the folder or archive that was submitted
  * @param status GRADED if the submission can be run, even though no test has run yet; otherwise

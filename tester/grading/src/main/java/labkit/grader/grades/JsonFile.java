@@ -52,7 +52,7 @@ public final class JsonFile {
 
     BrokenFileException(Path file, String problem) {
       super(file + ": " + problem);
-      }
+    }
   }
 
   /** Stores points as a number, or as {@code null} if there is no grade. */

@@ -70,7 +70,8 @@ public record KitRecord(
     List<Lab> labs = plan.labs(testList);
     for (String test : new TreeSet<>(tests.keySet())) {
       if (testList.has(test) && labs.contains(testList.lab(test))) {
-        plan.rafts(testList.lab(test)).forEach(raft -> hash.add(raft + hashOf(test, raft, plan, testList)));
+        plan.rafts(testList.lab(test))
+            .forEach(raft -> hash.add(raft + hashOf(test, raft, plan, testList)));
       }
     }
     return hash.toString();

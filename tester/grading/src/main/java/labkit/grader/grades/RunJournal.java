@@ -37,7 +37,6 @@ public final class RunJournal {
   private final Map<RunKey, List<StoredRun>> runs = new HashMap<>();
 
   private final List<String> corruptLineNotes = new ArrayList<>();
-  
 
   /**
    * Reads the runs of a submission that count.
@@ -68,8 +67,7 @@ public final class RunJournal {
         .toList();
   }
 
-  private void readFile(Path file, Predicate<StoredRun> counts)
-      throws IOException {
+  private void readFile(Path file, Predicate<StoredRun> counts) throws IOException {
     int lineNumber = 0;
     // Invalid UTF-8 is replaced, so that one corrupt line spoils no others.
     for (String line :

@@ -46,8 +46,8 @@ public record StoredRun(
 
   /**
    * Hashes of everything that a run depends on: the submission's files, the plan's run settings,
-   * the parts of the kit that the test uses, and the secret key from which hidden seeds are derived. A stored run counts only if
-   * all four match.
+   * the parts of the kit that the test uses, and the secret key from which hidden seeds are
+   * derived. A stored run counts only if all four match.
    */
   public record GradingIdentity(String submission, String plan, String kit, String key) {}
 

@@ -316,7 +316,8 @@ final class SelfGrading {
     auditPool.run(List.of(), /* threads= */ 0); // waits for the threads of a head start
     if (!auditPool.isStopped()) {
       audit(
-          new SubmissionAudit(settings, build().intake(), standing().audits(), (_, _, file) -> onAudited(file)),
+          new SubmissionAudit(
+              settings, build().intake(), standing().audits(), (_, _, file) -> onAudited(file)),
           raceChecks(races));
     }
   }

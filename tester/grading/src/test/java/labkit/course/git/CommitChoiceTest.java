@@ -119,10 +119,19 @@ class CommitChoiceTest {
       history.add(new Commit(word.substring(0, 1), date));
       UploadContents files =
           new UploadContents(
-              word, "", new Timing(Lms.NONE, "", 0, false, 0), "", List.of(), Map.of(), "", List.of(), null);
+              word,
+              "",
+              new Timing(Lms.NONE, "", 0, false, 0),
+              "",
+              List.of(),
+              Map.of(),
+              "",
+              List.of(),
+              null);
       facts.add(Snapshot.KIND, new Snapshot(history.getLast(), StoredUpload.attach(files, facts)));
     }
-    facts.add(Sighting.KIND, new Sighting("", millis, millis, history, text.endsWith("!") ? "gone" : ""));
+    facts.add(
+        Sighting.KIND, new Sighting("", millis, millis, history, text.endsWith("!") ? "gone" : ""));
   }
 
   private String choice() throws IOException {

@@ -272,7 +272,11 @@ class ExportsTest {
   @ValueSource(strings = {"=", "+", "-", "@", "\uFF1D", "\uFF0B", "\uFF0D", "\uFF20", "\t=", " ="})
   void escapesCellsThatLookLikeFormulas(String sign) throws IOException {
     ClassResults missing =
-        new ClassResults(out, List.of(), List.of(new ClassResults.Missing(sign + "1+1", "")), /* isComputed= */ false);
+        new ClassResults(
+            out,
+            List.of(),
+            List.of(new ClassResults.Missing(sign + "1+1", "")),
+            /* isComputed= */ false);
     assertThat(CsvTables.grades(missing)).contains("\n'" + sign.strip() + "1+1,NO_RESULT");
   }
 
@@ -297,7 +301,8 @@ class ExportsTest {
     SampleClass.write(out);
     Path stale = out.resolve("review").resolve("exports").resolve("gradescope.json");
     new GraderFiles(out.resolve("review")).write(stale, "from an earlier grading run");
-    List<String> notes = Exports.write(Exports.Format.GRADESCOPE, ClassResults.read(out), Visibility.VISIBLE);
+    List<String> notes =
+        Exports.write(Exports.Format.GRADESCOPE, ClassResults.read(out), Visibility.VISIBLE);
     assertThat(notes)
         .map(note -> note.replaceFirst(":.*", ""))
         .containsExactlyInAnyOrder("broken", "waiting", "incomplete", "review");

@@ -84,7 +84,9 @@ class TestFingerprintsTest {
     Path root = Files.createTempDirectory(folder, "");
     Path file = Files.writeString(root.resolve("Suite.java"), source);
     Path classes = Files.createDirectory(root.resolve("classes"));
-    assertThat(Compilation.compileSilently(List.of(file), List.of(), List.of("-d", classes.toString())))
+    assertThat(
+            Compilation.compileSilently(
+                List.of(file), List.of(), List.of("-d", classes.toString())))
         .isEmpty();
     TestFingerprints code = new TestFingerprints(classes, Set.copyOf(TESTS));
     Map<String, String> hashes = new HashMap<>();

@@ -106,7 +106,7 @@ class ResultFileTest {
     current.asOutdated().write(folder);
     SubmissionResult outdated = SubmissionResult.read(folder);
     assertThat(outdated.isOutdated()).isTrue();
-    }
+  }
 
   @Test
   void readsHowEarlierKitsStoredAnOutdatedPlan() throws IOException {

@@ -162,7 +162,7 @@ class RunJournalTest {
     RunJournal journal = read();
 
     assertThat(journal.size()).isEqualTo(1);
-    }
+  }
 
   @Test
   void treatsConflictingOutcomesAsAFailure() throws IOException {
