@@ -1,7 +1,8 @@
 # The targets for testing, formatting and releasing the kit; see CONTRIBUTING.md.
 
 .PHONY: help-dev quick-tests quick-labs test-all more-seeds kit-tests long-kit-tests ci-kit-tests soak-kit-tests \
-  all-kit-tests simulated smoke jvm-caches realtime checker-soak format lint pictures golden scenarios freeze
+  all-kit-tests simulated smoke jvm-caches realtime checker-soak format lint pictures golden scenarios freeze \
+  page-tests
 
 help-dev:
 	@cat tester/tools/usage-dev
@@ -22,6 +23,7 @@ quick-tests: $(if $(LONG),jvm-caches)
 	@sh build/kit verbose
 	@rm -f $(LABS_LOG).failed; \
 	  { nice $(AGAIN) quick-labs >$(LABS_LOG) 2>&1 || touch $(LABS_LOG).failed; } | $(AGAIN) $(KIT_TESTS); status=$$?; \
+	  $(AGAIN) page-tests || status=1; \
 	  if [ -e $(LABS_LOG).failed ]; then cat $(LABS_LOG); exit 1; fi; \
 	  grep -E '^(ok |note:|warning:)' $(LABS_LOG); exit $$status
 
@@ -32,6 +34,9 @@ QUICK_LABS := $(filter-out torture% $(if $(LONG),rsm1 kvraft1),$(LABS))
 quick-labs:
 	@$(BRIEF_JAVA) labkit.command.LabCommand class-path $(QUICK_LABS) >/dev/null 2>&1 || true
 	@$(AGAIN) J=1 SEEDS=$(TEST_SEEDS) SEED= RUN= $(if $(LONG),$(QUICK_LABS),all)
+
+page-tests:
+	@sh tester/tools/biome/run test
 
 # Everything that the project can check.
 test-all:

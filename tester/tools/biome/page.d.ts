@@ -1,255 +1,275 @@
-// The types that tsc checks the pages against. The data mirrors the records in PageData.java,
-// ClusterData.java, ServiceData.java, FieldData.java and CodeTrace.java, which explain each field.
-// A null field is left out.
+// The types that the pages' modules share. Those of the data from Java are in records.d.ts.
 
-interface RunData {
-  run: { test: string; seed: string; isSimulated: boolean; replay: string; asScript?: ReproScript };
-  verdict: {
-    result: 'PASSED' | 'FAILED' | 'INTERRUPTED' | 'UNDECIDED' | 'SKIPPED';
-    sentence: string;
-    lines: { role: string; indent: number; text: string; source?: string }[];
-    found: string[];
-    failedLine: number;
-  };
-  focus: {
-    fromMicros: number;
-    toMicros: number;
-    operations: number[];
-    waiting: number[];
-    key: string;
-    messages: number[];
-    labels: string[];
-    isAboutRpcs: boolean;
-  };
-  endMicros: number;
-  servers: { number: number; roles: Phase[] }[];
-  groups: { number: number; fromMicros: number; toMicros?: number }[];
-  shards: { number: number; phases: ShardPhase[]; steps: { atMicros: number; what: string }[] }[];
-  shardsOfKeys: Record<string, number>;
-  clients: number[];
-  operations: Operation[];
-  marks: Mark[];
-  recorded: { fields: RecordedField[]; stoppedMicros?: number; notes: string[] };
+// ---- Short names for the records, and what the page adds to them once it has loaded a run
+
+type Party = Caller;
+type Operation = PageData.Operation;
+type Entry = ServiceData.Entry;
+
+interface PageData {
   code?: CodeTrace;
-  messages: Messages;
-  bands: { fromMicros: number; toMicros?: number; kind: string; text: string }[];
-  checks: { atMicros: number; text: string; result: 'NONE' | 'OK' | 'FAILED'; more?: string }[];
-  cluster: ClusterData;
-  service: ServiceData;
-  notes: string[];
-  beside?: { label: string; difference: Difference; run: RunData };
 }
 
-type ReproScript = { text: string; run: string; play: string };
-type Role = 'LEADER' | 'CANDIDATE' | 'FOLLOWER' | 'RUNNING' | 'DOWN';
-type Phase = { atMicros: number; role: Role; term: number; isCutOff: boolean };
-type ShardPhase = { atMicros: number; serving: number[]; frozen: number[]; missing?: string };
-type Difference = { atMicros: number; here: string; there: string };
-type Party = { kind: 'SERVER' | 'CLIENT'; number: number };
+declare namespace PageData {
+  interface Operation {
+    lane: Lane;
+    row: number;
+    /** The call without a key that this one is part of. */
+    outer?: number;
+  }
 
-interface Operation {
-  client: number;
-  fromMicros: number;
-  toMicros?: number;
-  fromEvent: number;
-  toEvent: number;
-  submittedTo?: number;
-  isPut: boolean;
-  key: string;
-  what: string;
-  alias?: string;
-  request?: string;
-  answer: string;
-  result: 'DONE' | 'REFUSED' | 'MAYBE' | 'PENDING';
-  // The page adds these.
-  lane?: any;
-  row?: number;
-  outer?: number;
+  interface Messages {
+    endsMicros: number[];
+    latestMicros: Float64Array;
+    /** By party. */
+    lane: Lane[];
+  }
 }
 
-interface Mark {
-  atMicros: number;
-  server: number;
-  kind: string;
-  text: string;
-  code: string;
-  more?: string;
-  shard?: number;
+declare namespace ClusterData {
+  interface Commands {
+    byPosition?: Map<string, string>;
+  }
 }
 
-interface Messages {
-  id: number[];
-  kinds: { method: string; name: string; what: string }[];
-  parties: Party[];
-  kind: number[];
-  from: number[];
-  to: number[];
-  sentMicros: number[];
-  deliveredMicros: number[];
-  answeredMicros: number[];
-  arrivedMicros: number[];
-  lostMicros: number[];
-  operation: number[];
-  shard: number[];
-  empty: number[];
-  agreed: number[];
-  code: string[];
-  what: string[];
-  outcome: string[];
-  request: string[];
-  reply: string[];
-  // The page adds these.
-  endsMicros?: number[];
-  latestMicros?: Float64Array;
-  lane?: any[];
+declare namespace ServiceData {
+  interface Entry {
+    position: number;
+  }
 }
 
-type Change = { event: number; atMicros: number };
+// ---- lib
 
-interface ServerState extends Change {
-  role: Role;
-  term: number;
-  vote: number;
-  snapshot: number;
-  log: number;
-  commit: number;
-  applied: number;
-  match?: Record<string, number>;
-}
+/** Whatever is false, null or undefined is left out. */
+type Child = Node | string | number | false | null | undefined | Child[];
+type Attributes = Record<string, string | number | false | null | undefined>;
+/** Pairs of name and value. */
+type Facts = string[][];
 
-interface ClusterData {
-  servers: { number: number; hasLog: boolean; states: ServerState[] }[];
-  logs: Record<number, [first: number, last: number, term: number, previous: number]>;
-  commands: {
-    group: number;
-    event: number;
-    entries: { index: number; term: number; text: string }[];
-    byPosition?: Map<string, string>; // the page adds this
-  }[];
-  partitions: (Change & { group: number; sides: number[][] })[];
-  reaches: (Change & { client: number; servers?: number[] })[];
-  steps: (Change & {
-    startMicros: number;
-    line: number;
-    text: string;
-    isSetting: boolean;
-    paused: number[];
-  })[];
-  script?: { question: string; scenes: { line: number; caption: string }[]; answer: string };
-  problem?: Change & {
-    label: string;
-    headline: string;
-    evidence: string[];
-    servers: number[];
-    indexes: number[];
-    shard: number;
-    isEarlyCommit: boolean;
-    isFailure: boolean;
-  };
-  areLogsReadable: boolean;
-}
+/** By key, what it does. */
+type Keys = Record<string, (() => unknown) | undefined>;
 
-interface ServiceData {
-  entries: ServiceEntry[];
-  knownThrough: number;
-  attempts: ServiceAttempt[];
-  restores: Restore[];
-  executions: { atMicros: number; server: number; index: number }[];
-  findings: Finding[];
-  guilty: number;
-  proof: string[];
-}
+// ---- data
 
-interface ServiceEntry {
-  group: number;
-  index: number;
-  term: number;
-  label: string;
-  key: string;
-  version?: string;
-  result?: string;
-  readVersion?: number;
-  newVersion?: number;
-  value?: string;
-  seenMicros: number;
-  settledMicros: number;
-  isCommitted: boolean;
-  operation: number;
-  // The page adds this.
-  position?: number;
-}
+type Span = { fromMicros: number; toMicros: number };
+type OpenSpan = { fromMicros: number; toMicros?: number };
+type Timed = { atMicros: number };
+type Change = Timed & { event: number };
 
-interface ServiceAttempt {
-  operation: number;
-  message: number;
-  server: number;
-  deliveredMicros: number;
-  isCopy: boolean;
-  entries: number[];
-  isMatched: boolean;
-  isWrong: boolean;
-}
+/** A range of log indexes. */
+type Indexes = { first: number; last: number };
+type LogRun = Indexes & { term: number };
 
-type Restore = {
-  atMicros: number;
-  server: number;
-  index: number;
-  sender: number;
-};
-
-interface Finding {
-  operation: number;
-  server: number;
-  reply: string;
-  sentences: string[];
-  indexes: number[];
-  restore?: Restore;
-}
-
-interface RecordedField {
-  server?: number;
-  type: string;
-  object: string;
+/** A server at one moment; see data/moment.js. */
+interface Server extends Omit<ClusterData.State, 'log'> {
+  number: number;
   name: string;
-  end?: { event: number; atMicros: number };
-  values: { event: number; atMicros: number; text: string; change: string; origin: string }[];
+  hasLog: boolean;
+  hasStarted: boolean;
+  isPaused: boolean;
+  log: LogRun[];
+  base: number;
+  last: number;
 }
 
-interface CodeTrace {
-  files: { name: string; text: string }[];
-  methods: { name: string; file: number; isLambda: boolean }[];
-  sites: { method: number; line: number; loopEnd: number; guards: { from: number; to: number }[]; isEmpty: boolean; isSilent: boolean; callees: number[]; enders?: number[]; lastRuns: { server: number; step: number; micros: number }[] }[];
-  fields: string[];
-  calls: { server: number; client: number; incarnation: number; thread: number; caller: number; length: number; hasReturned: boolean; self: number }[];
-  steps: { site: number; call: number; position: number; micros: number; exit: number }[];
-  values: CodeValue[];
-  starts: { reason: string; step: number; remark: string; wrong: number }[];
-  rpcs: { id: number; sender: number; handler: number }[];
-  states: { type: string; shape: string; parts: { key: any; text: string; state: number; writer: number; from: number; until: number }[] }[];
-  waiting: number[];
-  lockWaits: { step: number; holder: string; taken: number; position: number }[];
+type Group = { number: number; sides: number[][]; servers: Server[] };
+type Call = Operation & { index: number; isPending: boolean; isBlamed?: boolean };
+type Client = { number: number; name: string; call?: Call; reach?: number[] };
+type Shard = ShardOwners.Phase & { number: number };
+
+/** See data/log-columns.js. */
+type Cell = EntriesCell | OtherCell<'snapshot'> | OtherCell<'none'>;
+type OtherCell<Kind> = Indexes & { kind: Kind; span: number; column?: Indexes; isExact?: boolean };
+type EntriesCell = Indexes & { kind: 'entries'; span: number; column: Indexes; terms: number[]; isCommitted: boolean };
+
+/** See data/flights.js. */
+interface Flight {
+  index: number;
+  from: Party;
+  to: Party;
   startMicros: number;
   endMicros: number;
-  isSameRun: boolean;
+  isReply: boolean;
+  isLost: boolean;
 }
 
-interface CodeValue {
-  step: number;
-  role: 'ARGUMENT' | 'READ' | 'WRITE' | 'RESULT' | 'LINK';
+type MovingFlight = Flight & { progress: number };
+
+/** See attemptsOf in data/service.js. */
+interface Attempt extends Omit<Partial<ServiceData.Attempt>, 'entries'>, Timed {
+  message: number;
+  server: number;
+  number?: number;
+  isSubmit: boolean;
+  hasTooManyEntries: boolean;
+  entries: Entry[];
+}
+
+/** See data/steps.js. */
+type Step = ClusterData.Step & { scene?: Partial<Scene> & { caption: string }; isQuestion?: boolean; isAnswer?: boolean };
+type Scene = ScriptOutline.Scene & { first: number; last: number };
+
+/** The whole of a call, or one iteration of a loop in it; see data/lines.js. */
+interface Scope {
+  loop?: number;
+  isWhole: boolean;
+  number?: number;
+  count?: number;
+  others?: number[];
+  previous?: number;
+  next?: number;
+}
+
+/** See linesAround in data/lines.js. */
+interface LineState {
+  site: number;
+  steps: number[];
+  jump?: number;
+  condition?: number;
+  anotherIteration?: number;
+  isWhole: boolean;
+  isInLoop: boolean;
+  loops: Scope[];
+}
+
+/** Where and when the lines of code that a text names have run. */
+type TextOrigin = Timed & { server: number };
+
+// ---- The timeline
+
+type Point = { x: number; y: number };
+type Box = { x1: number; y1: number; x2: number; y2: number };
+/** One arrow of a message. */
+type Leg = Box & { end: 'arrow' | 'cross' | 'open'; isReply?: boolean };
+type Label = { one: Item; text: string; frame: Box; place: Box; ground: string; ink: string };
+
+type Lasting<T = Timed> = T & { toMicros: number };
+type GroupPhase = Timed & { leader: number | null; term: number; running: number; size: number };
+
+interface PlainLane<Kind> {
+  kind: Kind;
+  number: number;
   name: string;
-  text: string;
-  origin: string;
-  from: number;
-  producer: number;
-  route: string;
-  change: number;
-  state: number;
-  access?: { field: number; owner: number; changes: number; isChange: boolean; guards: number[] };
+  operations: number[];
+  latestMicros: Float64Array;
+  rows: number;
+  marks: number[];
+  y: number;
+  height: number;
+}
+
+interface ServerLane extends PlainLane<'server'> {
+  phases: Lasting<PageData.Phase>[];
+  progress: Lasting<Timed & { commit: number | string; applied: number | string }>[];
+}
+
+interface ShardLane extends PlainLane<'shard'> {
+  phases: Lasting<ShardOwners.Phase>[];
+  steps: Lasting<ShardOwners.ConfirmedStep>[];
+}
+
+interface GroupLane extends PlainLane<'group'> {
+  phases: Lasting<GroupPhase>[];
+  lives: OpenSpan[];
+}
+
+type PhasedLane = ServerLane | ShardLane | GroupLane;
+type Lane = PhasedLane | PlainLane<'test'> | PlainLane<'client'>;
+type LaneOf<Kind> = Extract<Lane, { kind: Kind }>;
+
+/** See newPane in state/panes.js. */
+interface Pane {
+  data: PageData;
+  lanes: Lane[];
+  drawn: Drawn;
+  top: number;
+  height: number;
+  focused: Set<number>;
+  waiting: Set<number>;
+  focusedMessages: Set<number>;
+  involvedClients: Set<number>;
+  callers: Set<number>;
+  errorMarks: number[];
+  eventMicros: Map<number, number[]>;
+  shardMoves: Set<number>;
+  errors: Item[];
+}
+
+/** See nothingDrawn in state/pane.js. */
+interface Drawn {
+  boxes: (Item & Box & Partial<Timed>)[];
+  segments: (Leg & { index: number })[];
+  operations: number;
+  marks: number;
+  marksLeftOut: number;
+  messages: number;
+  lost: number;
+  every: number;
+  bars: number;
+  focusedMessages: number;
+  followedMessages: number;
+  labels: string[];
+  said: string[];
+  texts: (Box & { text?: string })[];
+  taken: Box[];
+  phases: string[];
+}
+
+type Paint = CanvasRenderingContext2D['fillStyle'];
+type PenPath = Pick<Path2D, 'moveTo' | 'lineTo' | 'closePath'>;
+
+/** What a canvas and the SVG export can both do; see views/timeline/paint.js. */
+interface Pen
+  extends PenPath,
+    Pick<CanvasRenderingContext2D, 'fillStyle' | 'strokeStyle' | 'lineWidth' | 'globalAlpha' | 'font' | 'textBaseline'>,
+    Pick<CanvasRenderingContext2D, 'beginPath' | 'fillRect' | 'strokeRect' | 'fillText' | 'measureText'> {
+  setLineDash(dash: number[]): void;
+  newPath(): PenPath;
+  fill(path: PenPath): void;
+  stroke(path?: PenPath): void;
+  hatching(name: string, gap: number): Paint;
+  openPane(top: number, width: number, height: number): void;
+  closePane(): void;
+}
+
+// ---- The cluster diagram
+
+type Rectangle = Point & { width: number; height: number };
+type Circle = Point & { r: number; angle?: number };
+/** By a party's name. */
+type Circles = Map<string, Circle>;
+
+// ---- The playground's hooks; see state/mode.js
+
+type Action = { label: string; title?: string; note?: string; isDisabled?: boolean; run?: () => unknown };
+
+interface PlaygroundHooks {
+  server(server: Server): Action[];
+  message(index: number, isReply: boolean): Action[];
+  client(client: Client): Action[];
+  changed(): void;
+  advance(): Promise<boolean>;
+  name(): string;
+}
+
+// ---- state
+
+type ItemType = 'operation' | 'message' | 'mark' | 'check' | 'band' | 'role' | 'shard' | 'group';
+
+/** See TYPES in state/items.js. */
+interface ItemKind {
+  span(one: Item): Span;
+  lane(one: Item): Lane;
+  title(one: Item): string;
+  facts(one: Item): Facts;
+  texts(one: Item): Facts;
+  neighbors(one: Item): Item[];
+  origin?(one: Item): TextOrigin;
 }
 
 /** Something that can be selected; see state/items.js. A phase's index is relative to its `server`. */
 type Item = {
-  type: string;
+  type: ItemType;
   index: number;
   server: number | null;
   isInPassingRun?: boolean;
@@ -265,7 +285,7 @@ interface Place {
   /** The execution that a link or a step in the Code view has led to. */
   code?: CodePlace;
   /** What the timeline shows, and whether it has the passing run beside this one. */
-  range: { fromMicros: number; toMicros: number };
+  range: Span;
   isBeside: boolean;
 }
 
@@ -278,7 +298,8 @@ interface Place {
 type CodePlace = { step: number; value?: number; field?: number; absent?: number; skipped?: number; within?: number; expanded?: number; isEntry?: boolean; note?: string };
 
 /** The syntax highlighter, which PageWriter.java puts before the page's own script. */
-declare const Prism: { tokenize(text: string, grammar: object): unknown[]; languages: { java: object } };
+declare const Prism: { tokenize(text: string, grammar: object): Token[]; languages: { java: object } };
+type Token = string | { content: Token | Token[]; type?: string; alias?: string };
 
 /** A point in a run. If it is at a step, `step` is that step's position. */
 type Moment = { micros: number; event: number; step?: number };
@@ -310,6 +331,20 @@ declare var timelineCode: { id: string; data: string } | undefined;
 
 /** The playground, as the tests see it. */
 declare var play: object;
+
+type OpenFile = { name: string; revision: string; text: string };
+
+/** A file has its `file`, and a draft its `opening`. */
+type MenuEntry = { value: string; label: string; text: string; file?: OpenFile | null; opening?: number };
+
+/** By path, what the playground's server replies. */
+interface Replies {
+  changes: PlaygroundServer.Versions;
+  drafts: Drafts.Draft[];
+  lesson: ScriptFolder.Catalog;
+  run: PlaygroundServer.RunReply & { data: PageData | null };
+  save: ScriptFolder.SaveResult;
+}
 
 interface Uint8ArrayConstructor {
   fromBase64?(text: string): Uint8Array<ArrayBuffer>;

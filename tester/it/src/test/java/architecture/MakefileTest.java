@@ -83,12 +83,14 @@ class MakefileTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 0, true", "1, 0, false", "0, 1, false"})
-  void testPassesOnlyIfTheLabsAndTheKitsTestsDo(int labs, int kit, boolean passes)
+  @CsvSource({"0, 0, 0, true", "1, 0, 0, false", "0, 1, 0, false", "0, 0, 1, false"})
+  void testPassesOnlyIfTheLabsAndTheKitsTestsDo(int labs, int kit, int pages, boolean passes)
       throws Exception {
     copyMakefiles();
     Files.createDirectory(folder.resolve("target"));
     Files.writeString(folder.resolve("tester/tools/test-results"), "exit " + kit);
+    Path pageChecks = Files.createDirectory(folder.resolve("tester/tools/biome")).resolve("run");
+    Files.writeString(pageChecks, "exit " + pages);
     Files.writeString(
         folder.resolve("lab"), "echo 'note: skipping mr'; echo 'a detail'; exit " + labs);
 

@@ -11,17 +11,20 @@ import {
   withMoreTime,
   withServers,
 } from './edit.js';
-import { element } from './elements.js';
+import { element, required } from './elements.js';
 import { openName } from './files.js';
 import { changeScript, setScript } from './history.js';
-import { isInPast, isRunning, run, shown } from './run.js';
+import { isInPast, isRunning, run, shown, shownRun } from './run.js';
 import { has, lesson, showError } from './server.js';
 
 const STARTS_REQUEST = /^(submit|put|get|acquire|release|join|leave|recover) /;
 
 const DELAY_SECONDS = 0.2;
 
+/** @param {number} number */
 const serverName = (number) => 'S' + number;
+
+/** @param {number} number */
 const groupOf = (number) => Math.floor(number / 100);
 
 /** The line at which the run on display failed; undefined if it got through the script. */
@@ -42,10 +45,11 @@ function scriptAtCursor() {
     return null;
   }
   const { micros, event } = page.cursor;
-  const cut = scriptUntil(text, shown.data.cluster.steps, { micros, event }, failedLine());
+  const cut = scriptUntil(text, shownRun().cluster.steps, { micros, event }, failedLine());
   return { text: cut, isFork: true };
 }
 
+/** @param {string} action */
 export function act(action) {
   const start = scriptAtCursor();
   if (!start) return;
@@ -64,7 +68,7 @@ const MAX_PLAYED_MICROS = 59_000_000;
 /** Lets the clock run past the end of the script. Resolves to whether the run got longer. */
 async function advance() {
   if (isRunning || element('script').value !== shown.text) return false;
-  const { endMicros } = shown.data;
+  const { endMicros } = shownRun();
   if (endMicros >= MAX_PLAYED_MICROS) {
     showError('A script can wait for at most 60 s, so the clock stops here.');
     return false;
@@ -76,7 +80,12 @@ async function advance() {
   return shown.text === text;
 }
 
-/** An item for the viewer's menu. */
+/**
+ * An item for the viewer's menu.
+ *
+ * @param {string} label
+ * @param {string} line
+ */
 const action = (label, line, isDisabled = false) => ({
   label,
   title: 'Adds the line: ' + line,
@@ -88,6 +97,10 @@ const action = (label, line, isDisabled = false) => ({
 
 const isRsmLab = () => 'expect SERVER has refused COMMAND' in lesson.forms;
 
+/**
+ * @param {Server} server
+ * @returns {Action[]}
+ */
 function serverActions({ number, name, role, isPaused }) {
   // Lab 5's configuration store is not part of any group.
   if (!has('crash') || (has('groups') && groupOf(number) === 0)) return [];
@@ -112,23 +125,31 @@ function serverActions({ number, name, role, isPaused }) {
     action('Restart', 'restart ' + name),
     action('Pause', 'pause ' + name),
     has('snapshot') && action('Snapshot', 'snapshot ' + name),
-    isolation && action('Isolate', isolation),
+    isolation !== null && action('Isolate', isolation),
     select,
-  ].filter(Boolean);
+  ].filter((it) => it !== false);
 }
 
-/** Why a server cannot win an election now, if the rules of §5.4.1 or the network show that. */
+/**
+ * Why a server cannot win an election now, if the rules of §5.4.1 or the network show that.
+ *
+ * @param {number} number
+ */
 function electionObstacle(number) {
-  const group = page.groups().find((it) => it.number === groupOf(number));
-  const me = group.servers.find((it) => it.number === number);
+  const group = required(page.groups().find((it) => it.number === groupOf(number)));
+  const me = required(group.servers.find((it) => it.number === number));
   const voters = group.servers.filter((it) => page.canReach(group, me, it) && !it.isPaused);
+  /** @param {Server} server */
   const lastTerm = ({ log }) => log.at(-1)?.term ?? 0;
   // A log that ends in a snapshot or an unknown term proves nothing, but an empty one does.
+  /** @param {Server} it */
   const isKnown = (it) => lastTerm(it) > 0 || (it.last === 0 && it.snapshot === 0);
+  /** @param {Server} it */
   const isAhead = (it) =>
     (isKnown(me) && isKnown(it) && (lastTerm(it) - lastTerm(me) || it.last - me.last) > 0) ||
     it.commit > me.last;
-  const ahead = shown.data.cluster.areLogsReadable ? voters.filter(isAhead) : [];
+  const ahead = shownRun().cluster.areLogsReadable ? voters.filter(isAhead) : [];
+  /** @param {number} count */
   const isMajority = (count) => 2 * count > group.servers.length;
   if (isMajority(voters.length - ahead.length)) return '';
   const reason = isMajority(voters.length)
@@ -137,7 +158,11 @@ function electionObstacle(number) {
   return `${me.name} cannot be elected, because ${reason}. Choose Time out to watch it try.`;
 }
 
-/** The line that cuts these servers off from the rest of their group; null if no line can. */
+/**
+ * The line that cuts these servers off from the rest of their group; null if no line can.
+ *
+ * @param {number[]} numbers
+ */
 function partitionLine(numbers) {
   const group = page.groups().find(({ number }) => numbers.every((it) => groupOf(it) === number));
   const others = group?.servers.filter(({ number }) => !numbers.includes(number)) ?? [];
@@ -149,7 +174,7 @@ function partitionLine(numbers) {
 /** The servers that have been Shift-clicked, or else the one that is the page's selection. */
 const serversToIsolate = () =>
   page.selectedServers.size === 0 && page.selected?.type === 'role'
-    ? [page.selected.server]
+    ? [required(page.selected.server)]
     : [...page.selectedServers].sort((a, b) => a - b);
 
 function isolateSelected() {
@@ -166,10 +191,11 @@ function isolateSelected() {
 
 // ---- Clients
 
+/** @param {Client} client */
 function clientActions({ number, name }) {
   if (number < 0) return [];
   const chosen = [...page.selectedServers].sort((a, b) => a - b).map(serverName);
-  const all = shown.data.servers.map((server) => serverName(server.number));
+  const all = shownRun().servers.map((server) => serverName(server.number));
   return [
     has('put') && action('Put', putLine(name)),
     has('get') && action('Get', `get ${name} ${wordIn('request-key')}`),
@@ -177,15 +203,21 @@ function clientActions({ number, name }) {
       action('Reach selected', `connect ${name} to ${chosen.join(' ')}`, chosen.length === 0),
     has('connect') && action('Reach all', `connect ${name} to ${all.join(' ')}`),
     has('disconnect') && action('Disconnect', 'disconnect ' + name),
-  ].filter(Boolean);
+  ].filter((it) => it !== false);
 }
 
-/** A Put with the version that the key has at the cursor, as far as clients know. */
+/**
+ * A Put with the version that the key has at the cursor, as far as clients know.
+ *
+ * @param {string} client
+ */
 function putLine(client) {
   const key = wordIn('request-key');
+  /** @param {Operation} operation */
+  const returnMicros = ({ toMicros }) => toMicros ?? Infinity;
   const puts = (shown.data?.operations ?? [])
-    .filter((it) => it.key === key && it.isPut && it.toMicros <= page.cursor.micros)
-    .sort((a, b) => a.toMicros - b.toMicros);
+    .filter((it) => it.key === key && it.isPut && returnMicros(it) <= page.cursor.micros)
+    .sort((a, b) => returnMicros(a) - returnMicros(b));
   let version = 0;
   for (const { what, result } of puts) {
     const sent = Number(/version (\d+)\)$/.exec(what)?.[1] ?? version);
@@ -206,21 +238,31 @@ function wordIn(/** @type {'request-key' | 'lock'} */ id) {
 
 // ---- Messages
 
+/**
+ * @param {number} index
+ * @param {boolean} isReply
+ */
 function messageActions(index, isReply) {
-  const { kinds, parties, kind, from, to, sentMicros } = shown.data.messages;
+  const { kinds, parties, kind, from, to, sentMicros } = shownRun().messages;
+  /** @param {Party} party */
   const party = ({ kind: what, number }) => (what === 'SERVER' ? 'S' : 'C') + number;
+  /** @param {number} i */
   const wordsOf = (i) =>
     `${kinds[kind[i]].method} from ${party(parties[from[i]])} to ${party(parties[to[i]])}`;
   if (parties[from[index]].number < 0) return []; // scripts cannot name the test's own requests
   const words = wordsOf(index);
   // A rule applies to the next matching request, and only a wait can be split to put it there.
-  const during = stepAt(shown.data.cluster.steps, sentMicros[index]);
+  const during = stepAt(shownRun().cluster.steps, sentMicros[index]);
   const isShadowed =
     during !== undefined &&
     !WAIT.test(during.text) &&
     sentMicros.some(
       (micros, i) => i < index && micros >= during.startMicros && wordsOf(i) === words,
     );
+  /**
+   * @param {string} label
+   * @param {string} line
+   */
   const item = (label, line) => ({
     label,
     title: isShadowed
@@ -240,14 +282,19 @@ function messageActions(index, isReply) {
   return isReply ? [...reply, ...request] : [...request, ...reply];
 }
 
-/** Adds a rule just before its message is sent, and drops what came after the cursor. */
+/**
+ * Adds a rule just before its message is sent, and drops what came after the cursor.
+ *
+ * @param {string} line
+ * @param {number} sentMicros
+ */
 function disturb(line, sentMicros) {
   if (element('script').value !== shown.text) {
     showError('The script has changed since this run. Run it (Ctrl+Enter), then try again.');
     return;
   }
-  const { text, isFork } = scriptAtCursor();
-  changeScript(withActionAt(text, line, sentMicros, shown.data.cluster.steps), isFork || undefined);
+  const { text, isFork } = required(scriptAtCursor());
+  changeScript(withActionAt(text, line, sentMicros, shownRun().cluster.steps), isFork || undefined);
   return run();
 }
 

@@ -3,10 +3,18 @@
 
 const SESSION = 'playground ' + location.pathname;
 
-/** The drafts that this tab knows of, by id, oldest first. */
+/**
+ * The drafts that this tab knows of, by id, oldest first.
+ *
+ * @type {Map<string, string>}
+ */
 export const drafts = new Map();
 
-/** The ids of the drafts whose latest text has not reached the server. */
+/**
+ * The ids of the drafts whose latest text has not reached the server.
+ *
+ * @type {Set<string>}
+ */
 export const unsent = new Set();
 
 /** Tells apart the scripts that have been opened in this tab. An edit keeps the number. */
@@ -16,15 +24,20 @@ export let opening = 0;
  * By opening, the file that the script came from or was last saved to: its `name`, and the
  * `revision` and `text` that it had then. Null if the script has no file.
  *
- * @type {({name: string, revision: string, text: string} | null)[]}
+ * @type {(OpenFile | null)[]}
  */
 export let openedFiles = [null];
 
-/** By draft, the opening in which it was written, so that going back to it finds its file. */
+/**
+ * By draft, the opening in which it was written, so that going back to it finds its file.
+ *
+ * @type {Record<string, number>}
+ */
 let draftOpenings = {};
 
 export const openFile = () => openedFiles[opening];
 
+/** @param {string} id */
 export const openingOfDraft = (id) => draftOpenings[id];
 
 /** Returns to an earlier opening, or else starts a new one. */
@@ -38,16 +51,26 @@ let editing = newDraft('');
 let isSending = false;
 let hasSendFailed = false;
 
+/** @param {string} original */
 function newDraft(original) {
   return { id: `${Date.now()}-${crypto.getRandomValues(new Uint32Array(1))[0]}`, original };
 }
 
-/** Makes the editor's next change a draft of its own. */
+/**
+ * Makes the editor's next change a draft of its own.
+ *
+ * @param {string} original
+ */
 export function startDraft(original) {
   editing = newDraft(original);
 }
 
-/** Records the editor's contents. A script becomes a draft when it is first edited. */
+/**
+ * Records the editor's contents. A script becomes a draft when it is first edited.
+ *
+ * @param {string} text
+ * @param {string} name
+ */
 export function keepDraft(text, name) {
   if (text !== (drafts.get(editing.id) ?? editing.original)) {
     drafts.set(editing.id, text);
@@ -80,7 +103,11 @@ async function sendDrafts() {
   isSending = false;
 }
 
-/** Adds the server's drafts, which come newest first. This tab's own texts may be newer. */
+/**
+ * Adds the server's drafts, which come newest first. This tab's own texts may be newer.
+ *
+ * @param {Drafts.Draft[]} stored
+ */
 export function addStoredDrafts(stored) {
   const own = [...drafts];
   drafts.clear();
@@ -88,7 +115,11 @@ export function addStoredDrafts(stored) {
   for (const [id, text] of own) drafts.set(id, text);
 }
 
-/** The drafts worth offering, newest first: not empty, not saved, and each text only once. */
+/**
+ * The drafts worth offering, newest first: not empty, not saved, and each text only once.
+ *
+ * @param {string[]} savedTexts
+ */
 export function unsavedDrafts(savedTexts) {
   const seen = new Set(savedTexts);
   return [...drafts]
@@ -99,7 +130,7 @@ export function unsavedDrafts(savedTexts) {
 /** What this tab had before a reload, as {text, name}; null if it is a new tab. */
 export function restoreSession() {
   try {
-    const session = JSON.parse(sessionStorage.getItem(SESSION));
+    const session = JSON.parse(sessionStorage.getItem(SESSION) ?? 'null');
     if (session === null) return null;
     ({ opening, openedFiles, draftOpenings } = session);
     // New ids, because a duplicated tab gets a copy of the session.

@@ -2,12 +2,13 @@
 
 import { keepDraft, openFile, openingOfDraft, unsavedDrafts } from './drafts.js';
 import { SETTLE, linesOf, questionOf } from './edit.js';
-import { element } from './elements.js';
+import { element, required } from './elements.js';
 import { lesson, newScript } from './server.js';
 
 /** The values of drafts in the menu begin like this, which no file name does. */
 const DRAFT = 'draft/';
 
+/** @param {string} name */
 export const withoutExtension = (name) => name.replace(/\.play(\.txt)?$/i, '');
 
 /** Records the editor's contents as a draft. */
@@ -16,15 +17,21 @@ export function keepEditor() {
   fillMenu();
 }
 
-/** A file as the server last listed it, in the form of `openFile`; null if there is none. */
+/**
+ * A file as the server last listed it, in the form of `openFile`; null if there is none.
+ *
+ * @param {string} name
+ */
 export function fileOnDisk(name) {
   const text = lesson.scripts.find((it) => it.name === name)?.text.replace(/\r\n?/g, '\n');
   return text === undefined ? null : { name, revision: lesson.revisions[name], text };
 }
 
 /** Whether the open file has been edited or deleted since the editor's script came from it. */
-export const hasFileChanged = () =>
-  openFile() !== null && openFile().revision !== fileOnDisk(openFile().name)?.revision;
+export function hasFileChanged() {
+  const file = openFile();
+  return file !== null && file.revision !== fileOnDisk(file.name)?.revision;
+}
 
 /** The open file's name, without its extension; empty if there is none. */
 export const openName = () => withoutExtension(openFile()?.name ?? '');
@@ -35,10 +42,14 @@ export function fillName() {
   element('saved').textContent = '';
 }
 
-/** The entries of the menu, as {value, label, text}. A file has its `file`, and a draft its `opening`. */
+/**
+ * The entries of the menu.
+ *
+ * @returns {MenuEntry[]}
+ */
 export function menuEntries() {
   const scripts = lesson.scripts.map(({ name }) => {
-    const file = fileOnDisk(name);
+    const file = required(fileOnDisk(name));
     return { value: name, label: name.replace(/\.play$/, ''), text: file.text, file };
   });
   const unsaved = unsavedDrafts(scripts.map(({ text }) => text)).map(([id, text]) => {
@@ -67,7 +78,7 @@ export function fillMenu() {
 function showFileChange() {
   element('file-change').hidden = lesson.version === '' || !hasFileChanged();
   if (element('file-change').hidden) return;
-  const { name } = openFile();
+  const { name } = required(openFile());
   element('load-file').hidden = fileOnDisk(name) === null;
   element('file-change-text').textContent = element('load-file').hidden
     ? `${name} has been deleted or cannot be read. This is your own copy.`

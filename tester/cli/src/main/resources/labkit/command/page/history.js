@@ -1,15 +1,20 @@
 // Undo and redo. Each entry is a whole script, so undoing a fork restores the old future.
 
 import { openedFiles, opening, setOpening, startDraft } from './drafts.js';
-import { element, setAria } from './elements.js';
+import { element, required, setAria } from './elements.js';
 import { fillName, keepEditor } from './files.js';
 
 const MAX_HISTORY = 100;
 
 const HISTORY = 'history ' + location.pathname;
 
-/** Scripts to go back and forward to, the nearest last, as {text, opening}. */
+/**
+ * Scripts to go back and forward to, the nearest last.
+ *
+ * @type {{text: string, opening: number}[]}
+ */
 let undoable = [];
+/** @type {typeof undoable} */
 let redoable = [];
 
 const currentEntry = () => ({ text: committed, opening });
@@ -37,6 +42,8 @@ export function commitTyping() {
 /**
  * Puts another script into the editor. If that drops text that no click could bring back, the old
  * script stays behind as a draft.
+ *
+ * @param {string} text
  */
 export function setScript(text, keepsOld = hasTyped) {
   const old = element('script').value;
@@ -50,7 +57,12 @@ export function setScript(text, keepsOld = hasTyped) {
   keepHistory();
 }
 
-/** Replaces the script in a way that can be undone. */
+/**
+ * Replaces the script in a way that can be undone.
+ *
+ * @param {string} text
+ * @param {boolean} [keepsOld]
+ */
 export function changeScript(text, keepsOld) {
   commitTyping();
   undoable = [...undoable, currentEntry()].slice(-MAX_HISTORY);
@@ -58,7 +70,11 @@ export function changeScript(text, keepsOld) {
   setScript(text, keepsOld);
 }
 
-/** Replaces the script with an entry of the menu. */
+/**
+ * Replaces the script with an entry of the menu.
+ *
+ * @param {MenuEntry} entry
+ */
 export function openScript({ text, file = null, opening: earlier = undefined }) {
   changeScript(text, true);
   setOpening(earlier);
@@ -67,13 +83,17 @@ export function openScript({ text, file = null, opening: earlier = undefined }) 
   fillName();
 }
 
-/** Returns whether there was a script to go to. */
+/**
+ * Returns whether there was a script to go to.
+ *
+ * @param {boolean} isBack
+ */
 export function travel(isBack) {
   commitTyping();
   const [from, to] = isBack ? [undoable, redoable] : [redoable, undoable];
   if (from.length === 0) return false;
   to.push(currentEntry());
-  const entry = from.pop();
+  const entry = required(from.pop());
   const isOtherScript = entry.opening !== opening;
   setScript(entry.text);
   if (isOtherScript) {
@@ -104,13 +124,17 @@ export function keepHistory() {
 
 export function restoreHistory() {
   try {
-    ({ undoable, redoable } = JSON.parse(sessionStorage.getItem(HISTORY)));
+    ({ undoable, redoable } = JSON.parse(sessionStorage.getItem(HISTORY) ?? ''));
   } catch {
     // This is a new tab.
   }
 }
 
-/** Puts the first script into the editor. */
+/**
+ * Puts the first script into the editor.
+ *
+ * @param {string} text
+ */
 export function startWith(text) {
   setScript(text, false);
   startDraft(committed);

@@ -13,7 +13,7 @@ import {
   unsent,
 } from './drafts.js';
 import { withActionAt } from './edit.js';
-import { element } from './elements.js';
+import { element, required } from './elements.js';
 import {
   fileOnDisk,
   fillMenu,
@@ -54,8 +54,9 @@ async function followChanges() {
 function followFile() {
   if (!hasFileChanged()) return false;
   const { value } = element('script');
-  const file = fileOnDisk(openFile().name);
-  const isFollowed = file !== null && [openFile().text, file.text].includes(value);
+  const open = required(openFile());
+  const file = fileOnDisk(open.name);
+  const isFollowed = file !== null && [open.text, file.text].includes(value);
   if (isFollowed) {
     if (file.text !== value) changeScript(file.text, false);
     openedFiles[opening] = file;
@@ -81,15 +82,17 @@ async function fillLesson() {
 
 // ---- The editor
 
+/** @param {MenuEntry} entry */
 function openEntry(entry) {
   openScript(entry);
   element('script').scrollTop = 0;
   run('question');
 }
 
+/** @param {string} value */
 const menuEntry = (value) => menuEntries().find((it) => it.value === value) ?? menuEntries()[0];
 
-/** @param replaced the revision of a file that is in the way, if the user has agreed to replace it */
+/** @param {string} [replaced] the revision of a file that is in the way, if the user has agreed to replace it */
 async function save(replaced = undefined) {
   const typed = withoutExtension(element('name').value.trim());
   const file = typed === openName() ? openFile() : null;
@@ -98,7 +101,7 @@ async function save(replaced = undefined) {
   const headers = { 'If-Match': `"${replaced ?? file?.revision ?? ''}"` };
   element('saved').textContent = '';
   const request = { method: 'POST', headers, body: text };
-  const answer = await ask('save?' + encodeURIComponent(name), request);
+  const answer = await ask(`save?${encodeURIComponent(name)}`, request);
   const { message = 'Not saved.', revision, oldText, conflict } = answer ?? {};
   if (revision) openedFiles[saving] = { name, revision, text };
   if (answer !== null) await fillLesson();
@@ -110,13 +113,22 @@ async function save(replaced = undefined) {
   if (oldText !== undefined) offer('Restore the old text', () => restore(oldText));
 }
 
-/** Adds a button to Save's message. */
+/**
+ * Adds a button to Save's message.
+ *
+ * @param {string} label
+ * @param {() => void} onclick
+ */
 function offer(label, onclick) {
   const button = Object.assign(document.createElement('button'), { textContent: label, onclick });
   element('saved').append(button);
 }
 
-/** Puts a file's old text back, in the editor and on disk. */
+/**
+ * Puts a file's old text back, in the editor and on disk.
+ *
+ * @param {string} text
+ */
 async function restore(text) {
   changeScript(text, true);
   await run('question');
@@ -131,10 +143,11 @@ function showLine() {
   page.goToStep(page.steps.findLastIndex((step) => step.line <= line));
 }
 
+/** @param {KeyboardEvent} event */
 function onKey(event) {
   const key = event.key.toLowerCase();
   const isCommand = event.ctrlKey || event.metaKey;
-  const isTyping = event.target.matches(
+  const isTyping = /** @type {Element} */ (event.target).matches(
     'textarea, select, input:not([type="range"], [type="checkbox"])',
   );
   let command;
@@ -145,7 +158,7 @@ function onKey(event) {
   else if (isTyping || event.altKey || document.querySelector('dialog[open]')) return;
   else if (isCommand && key === 'z') command = event.shiftKey ? redo : undo;
   else if (isCommand && key === 'y') command = redo;
-  else if (!isCommand && key === 'e') command = () => showEditor(element('editor').hidden);
+  else if (!isCommand && key === 'e') command = () => showEditor(element('editor').hidden === true);
   else return;
   event.preventDefault();
   command();
@@ -167,7 +180,7 @@ function startControls() {
     undo,
     redo,
     save: () => save(),
-    'load-file': () => openEntry(menuEntry(openFile().name)),
+    'load-file': () => openEntry(menuEntry(required(openFile()).name)),
     script: showLine,
   };
   for (const [id, command] of Object.entries(buttons)) element(id).onclick = command;
@@ -203,7 +216,7 @@ async function start() {
   const isFresh = element('script').value === '';
   if (isFresh) {
     // The file may have been saved since the command started.
-    openedFiles[opening] = fileOnDisk(lesson.first?.name);
+    openedFiles[opening] = fileOnDisk(lesson.first?.name ?? '');
     startWith((openFile() ?? lesson.first)?.text ?? newScript());
     fillName();
   }

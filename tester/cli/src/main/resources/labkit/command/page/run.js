@@ -1,11 +1,15 @@
 // Runs the script on the user's code, and hands the result to the viewer.
 
-import { element, setAria } from './elements.js';
+import { element, required, setAria } from './elements.js';
 import { keepEditor } from './files.js';
 import { commitTyping, keepHistory, travel } from './history.js';
 import { ask, showError } from './server.js';
 
-/** The run on display: its data, its script, why it failed, and the version of the solution. */
+/**
+ * The run on display: its data, its script, why it failed, and the version of the solution.
+ *
+ * @type {{data: PageData | null, text: string, version: number}}
+ */
 export let shown = { data: null, text: '', version: 0 };
 
 /** The number of the latest request for a run. Replies to earlier ones are ignored. */
@@ -15,11 +19,18 @@ export let isRunning = false;
 /** Whether the latest attempt to run the script got no result, so that `shown` is an older run. */
 let isWithdrawn = false;
 
-/** Where a run that got no result would have put the cursor. The next one does so instead. */
+/**
+ * Where a run that got no result would have put the cursor. The next one does so instead.
+ *
+ * @type {'question' | undefined}
+ */
 let postponedPlace;
 
 /** The editor's text when `showEdit` last saw it. */
 let editedText = '';
+
+/** For the actions that only a run on display offers. */
+export const shownRun = () => required(shown.data);
 
 export const isInPast = () => shown.data !== null && !page.cursor.isAtEnd;
 
@@ -58,6 +69,7 @@ export async function run(place = 'end') {
   element('printed').textContent = printed.join('\n');
 }
 
+/** @param {boolean} isOn */
 export function showEditor(isOn) {
   document.body.classList.toggle('editing', isOn);
   element('editor').hidden = !isOn;
@@ -84,6 +96,10 @@ export function showEdit() {
   if (!isRunning) page.showOutdated(isWithdrawn || text !== shown.text ? 'not run' : '');
 }
 
+/**
+ * @param {PageData} data
+ * @param {string} place
+ */
 function showRun(data, place) {
   const step = place === 'same step' && isInPast() ? Math.round(page.cursor.position) : null;
   const [before, now] = [shown.data, data].map((each) => JSON.stringify(each?.cluster.problem));
@@ -91,7 +107,7 @@ function showRun(data, place) {
   if (place === 'same time' && data.verdict.result === 'PASSED') return page.loadLonger(data);
   // After an action, the same operation is still worth following.
   const story = page.followed;
-  const [was, is] = [shown.data, data].map((each) => each?.operations[story]);
+  const [was, is] = [shown.data, data].map((each) => each?.operations[story ?? -1]);
   page.selectedServers.clear();
   page.load(data);
   if (shown.data === null && location.hash !== '' && page.followAddress()) return; // after a reload
@@ -100,18 +116,20 @@ function showRun(data, place) {
   if (now === undefined || now === before) page.goToStep(step ?? page.finalStep());
 }
 
+/** @param {boolean} isOn */
 function setRunning(isOn) {
   isRunning = isOn;
   document.body.classList.toggle('running', isOn);
 }
 
+/** @param {string} text */
 function fillCounts(text) {
   element('count').value = /^\s*servers\s+(\d)/m.exec(text)?.[1] ?? '3';
   const groups = Number(/^\s*groups\s+(\d)/m.exec(text)?.[1] ?? 1);
   if (element('group').length === groups) return;
   const names = Array.from({ length: groups }, (_, i) => 'G' + (i + 1));
   element('group').replaceChildren(...names.map((name) => new Option(name)));
-  element('group').value = names.at(-1);
+  element('group').value = names.at(-1) ?? '';
 }
 
 export const undo = () => travel(true) && run();

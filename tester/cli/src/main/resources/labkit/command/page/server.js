@@ -2,6 +2,7 @@
 
 import { element } from './elements.js';
 
+/** @type {ScriptFolder.Catalog} */
 export let lesson = {
   scripts: [],
   revisions: {},
@@ -23,7 +24,11 @@ export async function fetchLesson() {
   return answer !== null;
 }
 
-/** Whether the lab's scripts have this verb. */
+/**
+ * Whether the lab's scripts have this verb.
+ *
+ * @param {string} verb
+ */
 export const has = (verb) => Object.keys(lesson.forms).some((form) => form.split(' ')[0] === verb);
 
 /** Messages are slow enough to see, and no time passes until the user asks. */
@@ -32,12 +37,20 @@ export const newScript = () => (isSharded() ? 'groups 2\n' : '') + 'latency 0.01
 /** The lab's syntax is unknown until the solution has compiled, but its name is known at once. */
 const isSharded = () => has('groups') || lesson.lab === 'shardkv';
 
+/** @param {string} text */
 export function showError(text) {
   element('error').textContent = text;
   element('error').hidden = text === '';
 }
 
-/** Asks the server. If it refuses or cannot be reached, shows why and returns null. */
+/**
+ * Asks the server. If it refuses or cannot be reached, shows why and returns null.
+ *
+ * @template {keyof Replies} Path
+ * @param {Path | `${Path}?${string}`} what
+ * @param {RequestInit} [options]
+ * @returns {Promise<Replies[Path] | null>}
+ */
 export async function ask(what, options) {
   try {
     const response = await fetch(what, options);

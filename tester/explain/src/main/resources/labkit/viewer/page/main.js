@@ -1,6 +1,7 @@
 // Starts the page: reads the run, and draws the first frame.
 
 import { element } from './lib/dom.js';
+import { required } from './lib/required.js';
 import { indexCode, trace } from './data/code.js';
 import { measureFlights } from './data/flights.js';
 import { canReach, groupsAt, indexNestedCalls } from './data/moment.js';
@@ -45,13 +46,21 @@ import { startPointer } from './views/timeline/pointer.js';
 import { svg } from './views/timeline/svg.js';
 import { fillTools, startTools } from './views/timeline/tools.js';
 
-/** Shows another run in the same view. Message filters stay as the user set them. */
+/**
+ * Shows another run in the same view. Message filters stay as the user set them.
+ *
+ * @param {PageData} run
+ */
 function load(run) {
   stopPlaying();
   replaceRun(run);
 }
 
-/** Shows a longer version of the current run, and keeps playing it from the same moment. */
+/**
+ * Shows a longer version of the current run, and keeps playing it from the same moment.
+ *
+ * @param {PageData} run
+ */
 function loadLonger(run) {
   const [{ micros }, story] = [cursor, followed];
   replaceRun(run);
@@ -59,9 +68,11 @@ function loadLonger(run) {
   setCursor(micros);
 }
 
+/** @param {number | null} operation */
 const follow = (operation) =>
   changePlace({ selected: operation === null ? null : item('operation', operation) });
 
+/** @param {PageData} run */
 function replaceRun(run) {
   const { heartbeats, replies, lost } = shown;
   const filters = mainRun ? { heartbeats, replies, lost } : {};
@@ -115,6 +126,7 @@ async function start() {
   timings.firstFrameMillis = performance.now();
 }
 
+/** @param {unknown} problem */
 function sayProblem(problem) {
   element('problem').hidden = false;
   element('problem').textContent =
@@ -170,15 +182,24 @@ export const viewer = {
   get selected() {
     return selected;
   },
-  /** The centre of an item on the canvas; null if it is not drawn. */
+  /**
+   * The centre of an item on the canvas; null if it is not drawn.
+   *
+   * @param {ItemType} type
+   * @param {number} index
+   */
   placeOf: (type, index) => {
     const all = [...drawn.boxes, ...drawn.segments.map((way) => ({ type: 'message', ...way }))];
     const box = all.find((each) => each.type === type && each.index === index);
     return box ? { x: (box.x1 + box.x2) / 2, y: (box.y1 + box.y2) / 2 + pane.top } : null;
   },
-  /** The height and bottom of a lane. */
+  /**
+   * The height and bottom of a lane.
+   *
+   * @param {string} name
+   */
   lane: (name) => {
-    const { height, y } = lanes.find((lane) => lane.name === name);
+    const { height, y } = required(lanes.find((lane) => lane.name === name));
     return { height, bottom: y + height };
   },
   zoom,

@@ -1,6 +1,7 @@
 // Finds the solution's code, which PageWriter.java keeps in a second file beside the page.
 
 import { element } from '../lib/dom.js';
+import { lastOf } from '../lib/lists.js';
 
 /**
  * The state is NONE if the run has no code, and EMBEDDED in a page that was saved with its code.
@@ -12,12 +13,15 @@ export let codeFile = { state: 'NONE' };
 export async function findCode() {
   const { textContent, dataset } = element('code-data');
   if (textContent !== '') codeFile = { state: 'EMBEDDED', data: textContent };
-  else if (dataset.id !== '') codeFile = await loadCodeFile(dataset.id);
+  else if (dataset.id) codeFile = await loadCodeFile(dataset.id);
 }
 
-/** @returns {Promise<typeof codeFile>} */
+/**
+ * @param {string} id
+ * @returns {Promise<typeof codeFile>}
+ */
 async function loadCodeFile(id) {
-  const page = location.pathname.split('/').at(-1);
+  const page = lastOf(location.pathname.split('/'));
   const path = page.replace(/\.html?$/, '') + '.code.js';
   const script = Object.assign(document.createElement('script'), { src: './' + path });
   const exists = await new Promise((resolve) => {
@@ -32,6 +36,7 @@ async function loadCodeFile(id) {
     : { state: 'OTHER_RUN', name };
 }
 
+/** @param {string} path */
 function readable(path) {
   try {
     return decodeURIComponent(path);

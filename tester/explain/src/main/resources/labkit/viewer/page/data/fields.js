@@ -11,6 +11,9 @@ export const hasFields = () => mainRun.recorded.fields.length > 0;
 /**
  * A server's fields at a moment, by class: [{type, omitted, objects: [{title, rows}]}]. A class's
  * most recently changed objects come first. A row has a field's name, its value and the one before.
+ *
+ * @param {number} server
+ * @param {Moment} moment
  */
 export function fieldsAt(server, moment) {
   const { fields, stoppedMicros = Infinity } = mainRun.recorded;
@@ -22,6 +25,7 @@ export function fieldsAt(server, moment) {
     const title = field.object + (field.server === undefined ? ' (static)' : '');
     return [{ ...field, title, value: values[position], previous: values[position - 1] }];
   });
+  /** @param {{rows: {value: FieldData.Value}[]}} object */
   const lastChange = (object) => Math.max(...object.rows.map(({ value }) => value.event));
   return [...Map.groupBy(rows, ({ type }) => type)].map(([type, ofType]) => {
     const all = [...Map.groupBy(ofType, ({ title }) => title)]

@@ -21,15 +21,28 @@ export function measureFlights() {
   usualFlightMicros = durations[durations.length >> 1] ?? 10_000;
 }
 
-/** The number of RPCs that were sent by this time. */
+/**
+ * The number of RPCs that were sent by this time.
+ *
+ * @param {number} micros
+ */
 export function sentBy(micros) {
   const { sentMicros } = mainRun.messages;
   return firstAtLeast(sentMicros.length, (i) => sentMicros[i], Math.floor(micros) + 1);
 }
 
+/** @param {number} index */
 export function flightsOf(index) {
   const rpcs = mainRun.messages;
   const [caller, callee] = [rpcs.parties[rpcs.from[index]], rpcs.parties[rpcs.to[index]]];
+  /**
+   * @param {Party} from
+   * @param {Party} to
+   * @param {number[]} starts
+   * @param {number[]} arrivals
+   * @param {boolean} isReply
+   * @returns {Flight}
+   */
   const flight = (from, to, starts, arrivals, isReply) => {
     const [startMicros, arrivalMicros] = [starts[index], arrivals[index]];
     const isLost = arrivalMicros < 0 && rpcs.lostMicros[index] >= 0;
@@ -42,7 +55,11 @@ export function flightsOf(index) {
   return [request, flight(callee, caller, rpcs.answeredMicros, rpcs.arrivedMicros, true)];
 }
 
-/** The flights under way, newest first. `progress` runs from 0 to 1. */
+/**
+ * The flights under way, newest first. `progress` runs from 0 to 1.
+ *
+ * @param {number} micros
+ */
 export function flightsAt(micros) {
   const flights = [];
   const end = sentBy(micros);
@@ -59,7 +76,11 @@ export function flightsAt(micros) {
   return flights;
 }
 
-/** When the first flight after this time starts; Infinity if none does. */
+/**
+ * When the first flight after this time starts; Infinity if none does.
+ *
+ * @param {number} micros
+ */
 export function nextDepartureMicros(micros) {
   const { sentMicros, answeredMicros } = mainRun.messages;
   const end = sentBy(micros);
@@ -67,8 +88,10 @@ export function nextDepartureMicros(micros) {
   return Math.min(sentMicros[end] ?? Infinity, ...replies.filter((reply) => reply > micros));
 }
 
+/** @param {number} index */
 export const isHeartbeat = (index) => mainRun.messages.empty[index] === 1;
 
+/** @param {number} index */
 export function messageTitle(index) {
   const { parties, from, to, what } = mainRun.messages;
   const [sender, receiver] = [from, to].map((side) => partyName(parties[side[index]]));

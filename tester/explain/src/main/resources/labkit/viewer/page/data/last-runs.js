@@ -5,23 +5,37 @@ import { statementStart } from './statements.js';
 
 const MAX_OBSTACLES = 5;
 
+/** @param {CodeTrace.LastRun[]} runs */
 const latest = (runs) => runs.toSorted((a, b) => a.micros - b.micros || a.step - b.step).at(-1);
 
-/** Undefined if the site did not run there while the recorder kept its steps. */
+/**
+ * Undefined if the site did not run there while the recorder kept its steps.
+ *
+ * @param {number} site
+ * @param {number} server
+ */
 export const lastRunOf = (site, server) =>
   latest(trace.sites[site].lastRuns.filter((it) => it.server === server));
 
-/** The sites that may call or start a method. */
+/**
+ * The sites that may call or start a method.
+ *
+ * @param {number} method
+ */
 export const callersOf = (method) =>
   [...trace.sites.keys()].filter((it) => trace.sites[it].callees.includes(method));
 
 /**
  * Climbs from a site through its conditions and callers, to the nearest ones that have run on a
  * server since it last did. Each result has that `site` and its last `run`.
+ *
+ * @param {number} target
+ * @param {number} server
  */
 export function obstaclesTo(target, server) {
   const since = lastRunOf(target, server)?.micros ?? -1;
   const unreached = new Set([target]);
+  /** @type {Map<number, {site: number, run: CodeTrace.LastRun}>} */
   const found = new Map();
   for (const site of unreached) {
     const { guards, method } = trace.sites[site];
@@ -38,7 +52,12 @@ export function obstaclesTo(target, server) {
   return [...found.values()].sort((a, b) => b.run.micros - a.run.micros).slice(0, MAX_OBSTACLES);
 }
 
-/** The sites of the statement at a line of a file, which is named without its folder. */
+/**
+ * The sites of the statement at a line of a file, which is named without its folder.
+ *
+ * @param {string} name
+ * @param {number} line
+ */
 export function sitesAt(name, line) {
   return [...trace.sites.keys()].filter((it) => {
     const site = trace.sites[it];
@@ -51,7 +70,9 @@ export function sitesAt(name, line) {
  * The execution of these sites that has the role which a text of the report gives it: it threw, it
  * is waiting, or it is one of the places to start. Undefined if the page has none.
  *
- * @param server the preferred one
+ * @param {number[]} sites
+ * @param {number} server the preferred one
+ * @param {string} text
  */
 export function stepMeantBy(sites, server, text) {
   const starts = trace.starts.map(({ step }) => step);

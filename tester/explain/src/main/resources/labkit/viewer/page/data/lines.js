@@ -1,5 +1,6 @@
 // What each line of a method did in one call, and in one iteration of each of its loops.
 
+import { lastOf } from '../lib/lists.js';
 import {
   ABSENT,
   callOfStep,
@@ -13,14 +14,28 @@ import {
   trace,
 } from './code.js';
 
+/**
+ * @param {number} site
+ * @param {number} start
+ */
 const isInLoop = (site, start) => start <= site && site <= trace.sites[start].loopEnd;
 
-/** The first sites of a method's loops, outer ones before inner ones. */
+/**
+ * The first sites of a method's loops, outer ones before inner ones.
+ *
+ * @param {number} step
+ */
 const loopsAround = (step) =>
   sitesByMethod(siteOfStep(step).method).filter((it) => trace.sites[it].loopEnd !== ABSENT);
 
-/** Divides the steps of a loop. A site takes several steps in a row if it calls other methods. */
+/**
+ * Divides the steps of a loop. A site takes several steps in a row if it calls other methods.
+ *
+ * @param {number} loop
+ * @param {number[]} someSteps
+ */
 function iterationsOf(loop, someSteps) {
+  /** @type {number[][]} */
   const iterations = [];
   for (const step of someSteps.filter((it) => isInLoop(siteNumber(it), loop))) {
     const before = iterations.at(-1)?.at(-1);
@@ -29,14 +44,19 @@ function iterationsOf(loop, someSteps) {
       !follows(before, step) ||
       (siteNumber(step) === loop && siteNumber(before) !== loop);
     if (isNew) iterations.push([]);
-    iterations.at(-1).push(step);
+    lastOf(iterations).push(step);
   }
   return iterations;
 }
 
-/** Whether these steps only found that a loop was over. */
+/**
+ * Whether these steps only found that a loop was over.
+ *
+ * @param {number[]} iteration
+ * @param {number} loop
+ */
 function isFinalTest(iteration, loop) {
-  const { exit } = trace.steps[iteration.at(-1)];
+  const { exit } = trace.steps[lastOf(iteration)];
   return (
     exit >= 0 &&
     !isInLoop(exit, loop) &&
@@ -45,15 +65,34 @@ function isFinalTest(iteration, loop) {
   );
 }
 
+/**
+ * @param {number[]} iteration
+ * @param {number} loop
+ */
 function isWholeIteration(iteration, loop) {
-  const { exit } = trace.steps[iteration.at(-1)];
+  const { exit } = trace.steps[lastOf(iteration)];
   const hasEnded = exit === loop || (exit !== OMITTED && !isInLoop(exit, loop));
   return siteNumber(iteration[0]) === loop && hasEnded;
 }
 
-/** One path through a step's call: of each loop, the step's own iteration or else the nearest. */
+/**
+ * The innermost scope that has one of these sites. The first scope is the whole call.
+ *
+ * @param {Scope[]} scopes
+ * @param {number[]} sites
+ */
+const scopeAround = (scopes, sites) =>
+  scopes.findLast(({ loop }) => loop !== undefined && sites.some((it) => isInLoop(it, loop))) ??
+  scopes[0];
+
+/**
+ * One path through a step's call: of each loop, the step's own iteration or else the nearest.
+ *
+ * @param {number} step
+ */
 function pathThrough(step) {
   let path = stepsBeside(step);
+  /** @type {Scope[]} */
   const scopes = [{ loop: undefined, isWhole: path.length === callOfStep(step).length }];
   for (const loop of loopsAround(step)) {
     const all = iterationsOf(loop, path);
@@ -61,7 +100,7 @@ function pathThrough(step) {
     const chosen =
       all.find((it) => it.includes(step)) ?? full.findLast((it) => it[0] < step) ?? all[0];
     if (!chosen) continue;
-    const outer = scopes.findLast((it) => it.loop === undefined || isInLoop(loop, it.loop));
+    const outer = scopeAround(scopes, [loop]);
     const position = all.indexOf(chosen);
     scopes.push({
       loop,
@@ -84,18 +123,21 @@ function pathThrough(step) {
  * `condition` that went the other way, and a step from `anotherIteration`, or else the
  * `jump` that ran it without a step of its own. It also has the `loops` that
  * begin on it, outer ones first.
+ *
+ * @param {number} step
  */
 export function linesAround(step) {
   const { path, scopes } = pathThrough(step);
+  /** @param {number} site */
   const hasLine = (site) => !trace.sites[site].isSilent || site === siteNumber(step);
   const sites = sitesByMethod(siteOfStep(step).method).filter(hasLine);
+  /** @type {Map<number, LineState>} */
   const lines = new Map();
   for (const [line, own] of Map.groupBy(sites, (it) => trace.sites[it].line)) {
     const isPunctuation = /^([\s});]|else|\{)*$/.test(sourceLine(step, line));
     if (isPunctuation && line !== siteOfStep(step).line) continue;
-    const scope = scopes.findLast(
-      ({ loop }) => loop === undefined || own.some((it) => isInLoop(it, loop)),
-    );
+    const scope = scopeAround(scopes, own);
+    /** @param {number} it */
     const isOwn = (it) => own.includes(siteNumber(it));
     const steps = path.filter(isOwn);
     // The compiler lets a condition jump straight to where a break or a continue leads.
@@ -111,13 +153,19 @@ export function linesAround(step) {
       anotherIteration: others.findLast((it) => it < step) ?? others[0],
       isWhole: scope.isWhole,
       isInLoop: scope.loop !== undefined,
-      loops: scopes.filter(({ loop }) => own.includes(loop)),
+      loops: scopes.filter(({ loop }) => loop !== undefined && own.includes(loop)),
     });
   }
   return lines;
 }
 
-/** The step at which an `if` went straight to where its body, a `break` or a `continue`, leads. */
+/**
+ * The step at which an `if` went straight to where its body, a `break` or a `continue`, leads.
+ *
+ * @param {number} site
+ * @param {number} line
+ * @param {number[]} path
+ */
 function jumpFor(site, line, path) {
   const test = path.findLast((it) => siteNumber(it) < site);
   if (test === undefined || siteOfStep(test).line !== trace.sites[site - 1].line) return undefined;
@@ -139,12 +187,15 @@ function jumpFor(site, line, path) {
 /**
  * Where a step's call entered the innermost loop around it: the `first` step in that loop, which is
  * undefined if the page cannot tell. The result is undefined outside a loop.
+ *
+ * @param {number} step
  */
 export function stayInLoop(step) {
   const loops = loopsAround(step).filter((it) => isInLoop(siteNumber(step), it));
   if (loops.length === 0) return undefined;
   const earlier = stepsBeside(step).filter((it) => it <= step);
-  const start = earlier.findLastIndex((it) => !isInLoop(siteNumber(it), loops.at(-1))) + 1;
+  const start = earlier.findLastIndex((it) => !isInLoop(siteNumber(it), lastOf(loops))) + 1;
+  /** @param {number} i */
   const isUnbroken = (i) =>
     i === 0 ? trace.steps[earlier[0]].position === 0 : follows(earlier[i - 1], earlier[i]);
   // Among omitted steps, an outer loop may have left this one and entered it again.
@@ -153,7 +204,12 @@ export function stayInLoop(step) {
   return { first: isCertain ? earlier[start] : undefined };
 }
 
-/** Climbs from sites that did not run to the last branch that turned away from them. */
+/**
+ * Climbs from sites that did not run to the last branch that turned away from them.
+ *
+ * @param {number[]} sites
+ * @param {number[]} path
+ */
 function conditionAgainst(sites, path) {
   const real = sites.filter((it) => !trace.sites[it].isEmpty);
   const unreached = new Set(real.length > 0 ? real : sites);
@@ -161,6 +217,10 @@ function conditionAgainst(sites, path) {
   const earlierLoops = sitesByMethod(trace.sites[sites[0]].method).filter(
     (it) => trace.sites[it].loopEnd < sites[0],
   );
+  /**
+   * @param {CodeTrace.Step} test
+   * @param {number} to
+   */
   const leadsAway = ({ site, exit }, to) =>
     exit >= 0 &&
     exit !== to &&

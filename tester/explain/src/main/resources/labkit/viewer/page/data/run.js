@@ -6,25 +6,40 @@ import { codeFile, findCode } from './code-file.js';
 /**
  * The run on display. Unlike `data`, it never refers to the passing run that is compared with it.
  *
- * @type {RunData}
+ * @type {PageData}
  */
 export let mainRun;
 
+/** @param {PageData} run */
 export function setMainRun(run) {
   mainRun = run;
 }
 
 export const TESTER = -1;
 
-/** The group of a server; see ServerId.java. */
+/**
+ * The group of a server; see ServerId.java.
+ *
+ * @param {number} number
+ */
 export const groupOf = (number) => Math.floor(number / 100);
 
-/** When a group exists. The first one always does. */
+/**
+ * When a group exists. The first one always does.
+ *
+ * @param {PageData} run
+ * @param {number} group
+ * @returns {OpenSpan[]}
+ */
 export function livesOf({ groups }, group) {
   const lives = groups.filter(({ number }) => number === group);
   return lives.length > 0 ? lives : [{ fromMicros: -Infinity }];
 }
 
+/**
+ * @param {OpenSpan} span
+ * @param {number} micros
+ */
 export const isDuring = ({ fromMicros, toMicros = Infinity }, micros) =>
   fromMicros <= micros && micros < toMicros;
 
@@ -39,12 +54,14 @@ export async function readData() {
   return run;
 }
 
+/** @param {string} text */
 function unpack(text) {
   const bytes = decodeBase64(text.trim());
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
   return new Response(stream).json();
 }
 
+/** @param {string} text */
 function decodeBase64(text) {
   if (Uint8Array.fromBase64) return Uint8Array.fromBase64(text);
   const packed = atob(text);
@@ -62,7 +79,11 @@ export const hasProof = () => mainRun.focus.operations.length > 0;
 /** Whether this is a saved history of clients, with nothing known about the servers. */
 export const isHistory = () => mainRun.servers.length === 0 && hasProof();
 
-/** The operations in the checker's proof, and the guilty one unless it merely never returned. */
+/**
+ * The operations in the checker's proof, and the guilty one unless it merely never returned.
+ *
+ * @param {PageData} run
+ */
 export function blamedOperations({ focus, service, operations }) {
   const guilty = operations[service.guilty]?.toMicros === undefined ? [] : [service.guilty];
   return [...new Set([...focus.operations, ...guilty])];
@@ -87,19 +108,22 @@ export function operationOf(one) {
  */
 export function partiesOf(one) {
   const { operations, messages, marks } = mainRun;
-  /** @returns {Party[]} */
+  /**
+   * @param {number} number
+   * @returns {Party[]}
+   */
   const server = (number) => (number >= 0 ? [{ kind: 'SERVER', number }] : []);
   switch (one?.type) {
     case 'operation': {
       const { client, submittedTo } = operations[one.index];
-      return [{ kind: 'CLIENT', number: client }, ...server(submittedTo)];
+      return [{ kind: 'CLIENT', number: client }, ...server(submittedTo ?? -1)];
     }
     case 'message':
       return [messages.to, messages.from].map((ends) => messages.parties[ends[one.index]]);
     case 'mark':
       return server(marks[one.index].server);
     case 'role':
-      return server(one.server);
+      return server(one.server ?? -1);
     default:
       return [];
   }

@@ -1,18 +1,19 @@
 // Looks up what the kit has inferred about the replicated service; see ServiceData.java.
 
 import { firstAtLeast, placesOf } from '../lib/lists.js';
+import { required } from '../lib/required.js';
 import { groupOf, isDuring, mainRun } from './run.js';
 
-/** @type {Map<string, ServiceEntry[]>} by group and index */
+/** @type {Map<string, Entry[]>} by group and index */
 let entriesByIndex = new Map();
 
-/** @type {Map<string, ServiceEntry[]>} each key's successful writes, in log order */
+/** @type {Map<string, Entry[]>} each key's successful writes, in log order */
 let writesByKey = new Map();
 
-/** @type {Map<number, ServiceAttempt[]>} */
+/** @type {Map<number, ServiceData.Attempt[]>} */
 let attemptsByOperation = new Map();
 
-/** @type {Map<number, Finding>} */
+/** @type {Map<number, ServiceData.WrongResult>} */
 let findingsByOperation = new Map();
 
 /** Whether the service's indexes differ from the RPCs', as when Raft hides no-op entries. */
@@ -37,18 +38,32 @@ export function indexService() {
 
 export const hasService = () => mainRun.service.entries.length > 0;
 
+/** @param {number} operation */
 export const findingOf = (operation) => findingsByOperation.get(operation);
 
+/** @param {number} operation */
 export const loggedAttemptsOf = (operation) => attemptsByOperation.get(operation) ?? [];
 
-/** The requests at an index, as of some time. Lab 5 may reuse a group's number for a new log. */
+/**
+ * The requests at an index, as of some time. Lab 5 may reuse a group's number for a new log.
+ *
+ * @param {number} group
+ * @param {number} index
+ * @param {number} micros
+ */
 function requestsAtIndex(group, index, micros) {
   const life = mainRun.groups.findLast((it) => it.number === group && it.fromMicros <= micros);
   const all = entriesByIndex.get(`${group}/${index}`) ?? [];
   return all.filter(({ seenMicros }) => !life || isDuring(life, seenMicros));
 }
 
-/** The requests in a server's entry. There are several if the service batches them. */
+/**
+ * The requests in a server's entry. There are several if the service batches them.
+ *
+ * @param {Server} server
+ * @param {number} index
+ * @param {number} term
+ */
 export function requestsIn(server, index, term) {
   if (areIndexesShifted) return [];
   const all = requestsAtIndex(groupOf(server.number), index, server.atMicros);
@@ -57,7 +72,11 @@ export function requestsIn(server, index, term) {
   return all.filter((it) => it.isCommitted && (it.term === 0 || term === 0));
 }
 
-/** The requests that were committed in place of an entry. */
+/**
+ * The requests that were committed in place of an entry.
+ *
+ * @param {Entry} entry
+ */
 export const replacementsOf = ({ group, index, seenMicros }) =>
   requestsAtIndex(group, index, seenMicros).filter(({ isCommitted }) => isCommitted);
 
@@ -67,6 +86,9 @@ export const writtenKeys = () => [...writesByKey.keys()];
 /**
  * The last write to a key among the entries that a server has applied. Null if there is none, and
  * undefined if the kit cannot tell.
+ *
+ * @param {Server} server
+ * @param {string} key
  */
 export function lastWriteAt({ applied }, key) {
   if (applied < 0 || applied > mainRun.service.knownThrough) return undefined;
@@ -74,7 +96,11 @@ export function lastWriteAt({ applied }, key) {
   return writes[firstAtLeast(writes.length, (i) => writes[i].index, applied + 1) - 1] ?? null;
 }
 
-/** Where a server's current snapshot came from, in a few words; empty if that is unknown. */
+/**
+ * Where a server's current snapshot came from, in a few words; empty if that is unknown.
+ *
+ * @param {Server} server
+ */
 export function snapshotSource({ number, snapshot }) {
   if (snapshot <= 0) return '';
   const senders = mainRun.service.restores
@@ -89,21 +115,31 @@ export function snapshotSource({ number, snapshot }) {
 
 const UNKNOWN_SENDER = -2;
 
-/** Whether a server's snapshot reached an index before its service did. */
+/**
+ * Whether a server's snapshot reached an index before its service did.
+ *
+ * @param {number} number
+ * @param {number} index
+ */
 function wasSentSnapshot(number, index) {
-  const { states } = mainRun.cluster.servers.find((it) => it.number === number);
-  return states.find(({ snapshot }) => snapshot === index).applied < index;
+  const { states } = required(mainRun.cluster.servers.find((it) => it.number === number));
+  return required(states.find(({ snapshot }) => snapshot === index)).applied < index;
 }
 
-/** An operation's RPCs or its call of submit(), in order, each with the entries it may have become. */
+/**
+ * An operation's RPCs or its call of submit(), in order, each with the entries it may have become.
+ *
+ * @param {number} operation
+ * @returns {Attempt[]}
+ */
 export function attemptsOf(operation) {
   const { messages, service, operations } = mainRun;
   const logged = new Set(loggedAttemptsOf(operation));
   const loggedByMessage = new Map([...logged].map((attempt) => [attempt.message, attempt]));
-  /** @type {(Partial<ServiceAttempt> & {atMicros: number})[]} */
+  /** @type {(Partial<ServiceData.Attempt> & Pick<Attempt, 'atMicros' | 'message' | 'server'>)[]} */
   const attempts = placesOf(messages.operation, (its) => its === operation).map((message) => {
     const known = loggedByMessage.get(message);
-    logged.delete(known);
+    if (known) logged.delete(known);
     const server = messages.parties[messages.to[message]].number;
     return { ...known, message, server, atMicros: messages.sentMicros[message] };
   });
@@ -124,9 +160,14 @@ export function attemptsOf(operation) {
     }));
 }
 
+/** @param {Attempt} attempt */
 export const isUneventful = ({ entries, isWrong, isCopy, hasTooManyEntries }) =>
   entries.length === 0 && !isWrong && !isCopy && !hasTooManyEntries;
 
+/**
+ * @param {Entry} entry
+ * @param {Server[]} servers
+ */
 export const isHeld = ({ index, term }, servers) =>
   servers.some(({ log }) =>
     log.some((run) => run.first <= index && index <= run.last && [0, run.term].includes(term)),

@@ -5,7 +5,11 @@
 // biome-ignore lint/suspicious/noControlCharactersInRegex: to find them is what it is for
 const ODD = /[\u0000-\u001f\u007f-\u009f\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 
-/** A text in one line. Control characters are shown as symbols. */
+/**
+ * A text in one line. Control characters are shown as symbols.
+ *
+ * @param {string} text
+ */
 export function oneLine(text) {
   return text.replace(ODD, (odd) => {
     const code = odd.charCodeAt(0);
@@ -15,35 +19,58 @@ export function oneLine(text) {
   });
 }
 
+/** @param {string[]} texts */
 export const withoutEmpty = (texts) => texts.filter((text) => text !== '');
 
-/** The first line of a text. */
+/**
+ * The first line of a text.
+ *
+ * @param {string} text
+ */
 export const firstLine = (text) => text.split(/\n|\\n/, 1)[0];
 
-/** The beginning of a text in one line. */
+/**
+ * The beginning of a text in one line.
+ *
+ * @param {string} text
+ * @param {number} most
+ */
 export function beginning(text, most) {
   return text.length <= most ? oneLine(text) : withoutHalf(oneLine(text.slice(0, most))) + '…';
 }
 
 // Removes half a surrogate pair that a cut has left.
+/** @param {string} text */
 export function withoutHalf(text) {
   return text.replace(/[\ud800-\udbff]$/, '');
 }
 
-/** A time of the run, with enough decimals to distinguish steps of this size. */
+/**
+ * A time of the run, with enough decimals to distinguish steps of this size.
+ *
+ * @param {number} micros
+ */
 export function at(micros, stepMicros = 1000) {
   const decimals = Math.max(0, Math.min(6, Math.ceil(6 - Math.log10(Math.max(1, stepMicros)))));
   return (micros / 1e6).toFixed(decimals) + ' s';
 }
 
-/** Formats a duration. */
+/**
+ * Formats a duration.
+ *
+ * @param {number} micros
+ */
 export function long(micros) {
   if (micros < 1000) return Math.round(micros) + ' µs';
   if (micros < 1e6) return (micros / 1e3).toFixed(micros < 1e5 ? 2 : 0) + ' ms';
   return (micros / 1e6).toFixed(2) + ' s';
 }
 
-/** JSON with line breaks; unchanged if it was cut and is not valid any more. */
+/**
+ * JSON with line breaks; unchanged if it was cut and is not valid any more.
+ *
+ * @param {string} json
+ */
 export function pretty(json) {
   try {
     return JSON.stringify(JSON.parse(json), null, 1);
@@ -52,7 +79,12 @@ export function pretty(json) {
   }
 }
 
-/** Shortens a command. Its end stays, because that is where similar values differ. */
+/**
+ * Shortens a command. Its end stays, because that is where similar values differ.
+ *
+ * @param {string} command
+ * @param {number} length
+ */
 export function abbreviated(command, length) {
   if (command.length <= length) return command;
   const letters = [...command.replace(/["{}]/g, '')];
@@ -62,4 +94,8 @@ export function abbreviated(command, length) {
   return [...letters.slice(0, head), '…', ...letters.slice(head - kept)].join('');
 }
 
+/**
+ * @param {number} first
+ * @param {number} last
+ */
 export const indexRange = (first, last) => (first === last ? `${first}` : `${first}–${last}`);

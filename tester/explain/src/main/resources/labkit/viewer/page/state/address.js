@@ -14,6 +14,7 @@ const codeFingerprint = () => `${trace.steps.length}-${trace.values.length}`;
 
 /** @param {Place} place */
 export function addressOf({ view, cursor, selected, range, isBeside, code }) {
+  /** @param {number} micros */
   const seconds = (micros) => (Math.floor(micros) / 1e6).toFixed(6);
   const { step, ...question } = code ?? {};
   const parts = {
@@ -35,11 +36,18 @@ export function addressOf({ view, cursor, selected, range, isBeside, code }) {
   return '#' + new URLSearchParams(given.map(([name, it]) => [name, String(it)]));
 }
 
+/** @param {string} name */
 const addressValue = (name) => new URLSearchParams(location.hash.slice(1)).get(name) ?? undefined;
-const addressMicros = (name) => Math.round(Number.parseFloat(addressValue(name)) * 1e6);
 
+/** @param {string} name */
+const addressMicros = (name) => Math.round(Number.parseFloat(addressValue(name) ?? '') * 1e6);
+
+/**
+ * @param {string} name
+ * @param {(number: number) => boolean} [isValid]
+ */
 function addressInteger(name, isValid = (_) => true) {
-  const number = Number.parseInt(addressValue(name), 10);
+  const number = Number.parseInt(addressValue(name) ?? '', 10);
   return Number.isInteger(number) && isValid(number) ? number : undefined;
 }
 
@@ -82,12 +90,17 @@ export function addressedPlace() {
   );
 }
 
-/** @returns {Item | null} */
+/**
+ * @param {boolean} isInPassingRun
+ * @returns {Item | null}
+ */
 function addressedItem(isInPassingRun) {
-  const [, type, index, number] = /^([a-z]+)\.(\d+)(?:\.(\d+))?$/.exec(addressValue('item')) ?? [];
+  const [, type, index, number] =
+    /^([a-z]+)\.(\d+)(?:\.(\d+))?$/.exec(addressValue('item') ?? '') ?? [];
   const server = number === undefined ? null : Number(number);
   const { data, lanes } = panes[isInPassingRun ? 1 : 0];
   const { operations, messages, marks, checks, bands } = data;
+  /** @type {Record<string, unknown[]>} */
   const lists = {
     operation: operations,
     message: messages.id,
@@ -96,19 +109,26 @@ function addressedItem(isInPassingRun) {
     band: bands,
   };
   const laneKind = type === 'role' ? 'server' : type;
+  const lane = lanes.find((it) => it.kind === laneKind && it.number === server);
   const list =
     server === null
       ? Object.hasOwn(lists, type) && lists[type]
-      : type !== 'server' &&
-        lanes.find((it) => it.kind === laneKind && it.number === server)?.phases;
+      : type !== 'server' && lane && 'phases' in lane && lane.phases;
   return list && Number(index) < list.length
-    ? { type, index: Number(index), server, isInPassingRun, entry: addressedEntry() }
+    ? {
+        type: /** @type {ItemType} */ (type),
+        index: Number(index),
+        server,
+        isInPassingRun,
+        entry: addressedEntry(),
+      }
     : null;
 }
 
 /** @returns {Item['entry']} */
 function addressedEntry() {
-  const [, position, server] = /^(\d+)\.(-?\d+)$/.exec(addressValue('entry'))?.map(Number) ?? [];
+  const [, position, server] =
+    /^(\d+)\.(-?\d+)$/.exec(addressValue('entry') ?? '')?.map(Number) ?? [];
   return position in mainRun.service.entries ? { position, server } : undefined;
 }
 

@@ -7,28 +7,53 @@ import { mainRun } from '../data/run.js';
 import { redraw } from './frames.js';
 import { changePlace, cursor } from './place.js';
 
-/** The moment at a time, after all of its events unless one is given. */
+/**
+ * The moment at a time, after all of its events unless one is given.
+ *
+ * @param {number} micros
+ * @param {number} [event]
+ * @param {number} [step]
+ */
 export const momentAt = (micros, event = Infinity, step = undefined) => ({
   micros: clamp(micros, 0, mainRun.endMicros),
   event,
   step,
 });
 
+/**
+ * @param {number} micros
+ * @param {number} [event]
+ * @param {number} [step]
+ */
 export const setCursor = (micros, event = Infinity, step = undefined) =>
   changePlace({ cursor: momentAt(micros, event, step) });
 
-/** Goes to a moment that the user has asked for. */
+/**
+ * Goes to a moment that the user has asked for.
+ *
+ * @param {number} micros
+ * @param {number} [event]
+ * @param {number} [step]
+ */
 export function jumpTo(micros, event, step) {
   stopPlaying();
   setCursor(micros, event, step);
 }
 
-/** While playing: {frame, lastMillis, restMillis, isWaiting, isPastAnswer}. */
+/**
+ * Null unless the run is playing.
+ *
+ * @type {{frame: number, lastMillis: number, restMillis: number, isWaiting?: boolean, isPastAnswer: boolean} | null}
+ */
 export let playback = null;
 
+/**
+ * @param {FrameRequestCallback} onFrame
+ * @param {boolean} isPastAnswer
+ */
 export function startPlaying(onFrame, isPastAnswer) {
-  playback = { lastMillis: performance.now(), restMillis: 0, isPastAnswer };
-  playback.frame = requestAnimationFrame(onFrame);
+  const frame = requestAnimationFrame(onFrame);
+  playback = { frame, lastMillis: performance.now(), restMillis: 0, isPastAnswer };
   redraw();
 }
 
@@ -41,6 +66,7 @@ export function stopPlaying() {
 
 /** Every server's state at the cursor, for screen readers. */
 export function statesInWords() {
+  /** @param {Server} server */
   const describe = (server) =>
     [serverTitle(server), ...serverFacts(server).map((it) => it.join(' '))].join(', ');
   return ['At ' + at(cursor.micros, 1), ...serversAt(cursor).map(describe)].join('\n');

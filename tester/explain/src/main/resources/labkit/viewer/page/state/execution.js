@@ -2,6 +2,7 @@
 // selection's, or else one at the place's moment.
 
 import { firstAtLeast } from '../lib/lists.js';
+import { required } from '../lib/required.js';
 import { ABSENT, callOfStep, isStepOf, trace } from '../data/code.js';
 import { executionsOf, stepsOfMessage, stepsOfOperation } from '../data/item-steps.js';
 import { problemAt } from '../data/moment.js';
@@ -18,10 +19,18 @@ export const NEAR_MICROS = 50_000;
 const STARTS_WORK = /^(submit|put|get|acquire|release|join|leave|recover|restart) /;
 const START_MICROS = 1000;
 
-/** The first step at or after a time; the number of steps if there is none. */
+/**
+ * The first step at or after a time; the number of steps if there is none.
+ *
+ * @param {number} micros
+ */
 export const firstStepFrom = (micros) =>
   firstAtLeast(trace.steps.length, (i) => trace.steps[i].micros, micros);
 
+/**
+ * @param {number} fromMicros
+ * @param {number} toMicros
+ */
 function stepsBetween(fromMicros, toMicros) {
   const first = firstStepFrom(fromMicros);
   return Array.from({ length: firstStepFrom(toMicros + 1) - first }, (_, i) => first + i);
@@ -32,7 +41,7 @@ export function shownExecution() {
   if (currentPlace.code) return currentPlace.code;
   if (!trace.isSameRun) return placeOfStart(0);
   const isFailure = selected?.type === 'operation' && selected.index === guiltyItem()?.index;
-  const start = !hasSubject() || (isFailure && !selected.entry) ? startAtCursor() : -1;
+  const start = !hasSubject() || (isFailure && !selected?.entry) ? startAtCursor() : -1;
   if (start >= 0) return placeOfStart(start);
   const step = hasSubject() ? stepOfSelection() : stepAtCursor();
   return step === undefined ? undefined : { step };
@@ -41,7 +50,7 @@ export function shownExecution() {
 /** Whether the selection is something that runs code, and has begun by the cursor. */
 export function hasSubject() {
   if (selectedParties.length === 0) return false;
-  const { type, index, entry } = selected;
+  const { type, index, entry } = required(selected);
   if (type === 'message') return mainRun.messages.sentMicros[index] <= cursor.micros;
   return type !== 'operation' || entry || mainRun.operations[index].fromMicros <= cursor.micros;
 }
@@ -49,8 +58,9 @@ export function hasSubject() {
 /** The selection's latest step by the cursor, or its first one. It is never anything else's. */
 function stepOfSelection() {
   const micros = Math.floor(cursor.micros);
+  /** @param {number[]} own */
   const latestOf = (own) => own.findLast((it) => trace.steps[it].micros <= micros) ?? own[0];
-  const { type, index, entry } = selected;
+  const { type, index, entry } = required(selected);
   if (type === 'message') return latestOf(stepsOfMessage(index));
   if (type !== 'operation') {
     const near = stepsBetween(micros - NEAR_MICROS, micros + NEAR_MICROS);
@@ -58,20 +68,25 @@ function stepOfSelection() {
   }
   const executions = entry ? executionsOf(mainRun.service.entries[entry.position]) : [];
   const done = executions.filter(({ atMicros }) => atMicros < micros + START_MICROS);
-  if (done.length > 0) return (done.findLast((it) => it.server === entry.server) ?? done[0]).step;
+  if (done.length > 0) return (done.findLast((it) => it.server === entry?.server) ?? done[0]).step;
   const own = stepsOfOperation(index);
   return micros - mainRun.operations[index].fromMicros < START_MICROS ? own[0] : latestOf(own);
 }
 
 /** The script line at whose end the cursor is, if any. */
-const lineAtCursor = () => (isScript() ? steps[cursor.step] : undefined);
+const lineAtCursor = () => (isScript() ? steps[cursor.step ?? -1] : undefined);
 
 /** The place to start that belongs to the failure or to the script line at the cursor; else -1. */
 function startAtCursor() {
   const { micros } = cursor;
+  /**
+   * @param {number} fromMicros
+   * @param {CodeTrace.Start} start
+   */
   const isWithin = (fromMicros, { step }) =>
     trace.steps[step].micros >= fromMicros && trace.steps[step].micros <= micros;
   if (mainRun.verdict.result !== 'PASSED' && micros === openingMoment().micros) {
+    /** @param {CodeTrace.Start} start */
     const isWaiting = ({ step }) => trace.waiting.includes(step);
     return trace.starts.findIndex((it) => isWithin(isWaiting(it) ? 0 : micros - NEAR_MICROS, it));
   }
@@ -96,7 +111,12 @@ function stepAtCursor() {
   ].find((it) => it !== undefined);
 }
 
-/** The step at which the test called into a server or a client, right after a time. */
+/**
+ * The step at which the test called into a server or a client, right after a time.
+ *
+ * @param {Party | undefined} party
+ * @param {number} micros
+ */
 const entryOf = (party, micros) =>
   stepsBetween(micros, micros + START_MICROS).find(
     (step) =>
@@ -107,7 +127,7 @@ const entryOf = (party, micros) =>
 
 /** The servers and clients that the user is most likely looking at, best first. */
 function partiesAtCursor() {
-  const named = [...(steps[cursor.step]?.text ?? '').matchAll(/\b([SC])(\d+)\b/g)];
+  const named = [...(steps[cursor.step ?? -1]?.text ?? '').matchAll(/\b([SC])(\d+)\b/g)];
   return [
     ...named.map(([, kind, it]) => ({ kind: kind === 'S' ? 'SERVER' : 'CLIENT', number: +it })),
     ...(problemAt(cursor)?.servers ?? []).map((number) => ({ kind: 'SERVER', number })),
@@ -128,10 +148,16 @@ export function visitCode(code) {
  * The same question about another step.
  *
  * @param {CodePlace} code
+ * @param {number} step
  */
 export const withStep = ({ value, field, absent }, step) => ({ step, value, field, absent });
 
-/** Moves to another step, and keeps the question. */
+/**
+ * Moves to another step, and keeps the question.
+ *
+ * @param {number} step
+ * @param {string} [note]
+ */
 export function moveWithin(step, note = undefined) {
-  changePlace({ code: { ...withStep(shownExecution(), step), note } });
+  changePlace({ code: { ...withStep(required(shownExecution()), step), note } });
 }

@@ -3,6 +3,7 @@
 let drawFrameNow = () => {};
 let isRedrawDue = false;
 
+/** @param {() => void} draw */
 export function startFrames(draw) {
   drawFrameNow = draw;
 }

@@ -1,6 +1,7 @@
 // Everything that can be selected is an item: a type and an index into the data.
 
 import { placesOf } from '../lib/lists.js';
+import { required } from '../lib/required.js';
 import { at, beginning, long, pretty } from '../lib/text.js';
 import {
   MARKS,
@@ -16,42 +17,85 @@ import { isMarkShown, isMessageShown, isOperationShown, laneOfServer } from './f
 import { data, laneOf, lanes } from './pane.js';
 import { moment } from './viewport.js';
 
-/** Creates an item. The index of a role is relative to its server. */
+/**
+ * Creates an item. The index of a role is relative to its server.
+ *
+ * @param {ItemType} type
+ * @param {number} index
+ * @param {number | null} [server]
+ * @returns {Item}
+ */
 export const item = (type, index, server = null) => ({ type, index, server });
 
+/**
+ * @param {Item | null} a
+ * @param {Item | null} b
+ */
 export const isSame = (a, b) =>
   a && b && a.type === b.type && a.index === b.index && a.server === b.server;
 
-/** The items of a type for all elements of a list. */
+/**
+ * The items of a type for all elements of a list.
+ *
+ * @param {ItemType} type
+ * @param {unknown[]} list
+ * @param {number} [server]
+ */
 const itemsOf = (type, list, server) => list.map((_, i) => item(type, i, server));
 
+/** @param {Item[]} items */
 export const inOrder = (items) => items.sort((a, b) => spanOf(a).fromMicros - spanOf(b).fromMicros);
 
-/** For each kind of lane that has phases: the type of their items, and how one is put into words. */
-const PHASES = {
-  server: { type: 'role', text: roleText },
-  shard: { type: 'shard', text: phaseText },
-  group: { type: 'group', text: groupText },
-};
+/** For each kind of lane that has phases, the type of their items. */
+const PHASE_TYPES = /** @type {const} */ ({ server: 'role', shard: 'shard', group: 'group' });
 
-const phaseTitle = (lane, phase) => `${lane.name}: ${PHASES[lane.kind].text(phase)}`;
+/**
+ * @param {PhasedLane} lane
+ * @param {number} i
+ */
+function phaseInWords(lane, i) {
+  if (lane.kind === 'server') return roleText(lane.phases[i]);
+  return lane.kind === 'shard' ? phaseText(lane.phases[i]) : groupText(lane.phases[i]);
+}
 
+/**
+ * @template {PhasedLane['kind']} Kind
+ * @param {Kind} kind
+ * @param {Item} one
+ */
+const laneOfPhase = (kind, { server }) => required(laneOf(kind, server));
+
+/** @param {OpenSpan} span */
 const untilEnd = ({ fromMicros, toMicros = data.endMicros }) => ({ fromMicros, toMicros });
-const phaseOf = (one) => TYPES[one.type].lane(one).phases[one.index];
 
-/** The type of the phases in a kind of lane. */
+/** @param {Item} one */
+const roleOf = (one) => laneOfPhase('server', one).phases[one.index];
+
+/**
+ * The type of the phases in a kind of lane.
+ *
+ * @param {PhasedLane['kind']} kind
+ * @returns {ItemKind}
+ */
 const phaseType = (kind) => ({
-  lane: ({ server }) => laneOf(kind, server),
-  span: (one) => ({ fromMicros: phaseOf(one).atMicros, toMicros: phaseOf(one).toMicros }),
-  title: (one) => phaseTitle(laneOf(kind, one.server), phaseOf(one)),
+  lane: (one) => laneOfPhase(kind, one),
+  span: (one) => {
+    const { atMicros, toMicros } = laneOfPhase(kind, one).phases[one.index];
+    return { fromMicros: atMicros, toMicros };
+  },
+  title: (one) => {
+    const lane = laneOfPhase(kind, one);
+    return `${lane.name}: ${phaseInWords(lane, one.index)}`;
+  },
   facts: (one) => timeFacts(spanOf(one)),
   texts: () => [],
-  neighbors: ({ server }) => mainItems(laneOf(kind, server)),
+  neighbors: (one) => mainItems(laneOfPhase(kind, one)),
 });
 
 // For each type of item: its time span, its lane, a title, facts as pairs of name and value, full
 // texts, and the items of the same type in its lane. If those texts can name lines of code, `origin`
 // says where and when those lines ran.
+/** @type {Record<ItemType, ItemKind>} */
 export const TYPES = {
   operation: {
     span: ({ index }) => untilEnd(data.operations[index]),
@@ -139,14 +183,14 @@ export const TYPES = {
   role: {
     ...phaseType('server'),
     facts: (one) => [
-      ['Term', phaseOf(one).term > 0 ? String(phaseOf(one).term) : 'unknown'],
+      ['Term', roleOf(one).term > 0 ? String(roleOf(one).term) : 'unknown'],
       ...timeFacts(spanOf(one)),
-      ['After', heardBefore(one.server, phaseOf(one).atMicros)],
+      ['After', heardBefore(required(one.server), roleOf(one).atMicros)],
     ],
   },
   shard: {
     ...phaseType('shard'),
-    texts: ({ index, server }) => [['Migration steps', stepsIn(laneOf('shard', server), index)]],
+    texts: (one) => [['Migration steps', stepsIn(laneOfPhase('shard', one), one.index)]],
   },
   group: {
     ...phaseType('group'),
@@ -157,7 +201,11 @@ export const TYPES = {
   },
 };
 
-/** What the title does not say: the end of a long text, and what else is known. */
+/**
+ * What the title does not say: the end of a long text, and what else is known.
+ *
+ * @param {{text: string, more?: string}} event
+ */
 const inFull = ({ text, more = '' }) => [
   ['Full text', text === beginning(text, 300) ? '' : text],
   ['More', more],
@@ -166,16 +214,28 @@ const inFull = ({ text, more = '' }) => [
 const NEW_LIVES = ['START', 'CRASH'];
 const LATEST_MICROS = 50_000; // an earlier message is hardly the cause
 
-/** The last message that a server received before an event, which is mostly the event's cause. */
+/**
+ * The last message that a server received before an event, which is mostly the event's cause.
+ *
+ * @param {number} server
+ * @param {number} micros
+ */
 function heardBefore(server, micros) {
   const { from, to, parties, what, outcome, deliveredMicros, arrivedMicros } = data.messages;
   let best = { atMicros: -1, text: '' };
+  /**
+   * @param {number} i
+   * @param {number} atMicros
+   * @param {number[]} other
+   * @param {string} text
+   */
   const hear = (i, atMicros, other, text) => {
     const isEarlier = atMicros >= 0 && atMicros <= micros && atMicros >= micros - LATEST_MICROS;
     if (isEarlier && atMicros >= best.atMicros)
       best = { atMicros, text: `${text} from ${partyName(parties[other[i]])}` };
   };
   for (let i = 0; i < from.length; i++) {
+    /** @param {number} party */
     const isServer = (party) =>
       parties[party].kind === 'SERVER' && parties[party].number === server;
     if (isServer(to[i])) hear(i, deliveredMicros[i], from, what[i]);
@@ -184,29 +244,43 @@ function heardBefore(server, micros) {
   return best.atMicros < 0 ? '' : `${beginning(best.text, 120)}, at ${at(best.atMicros, 1)}`;
 }
 
-/** The shown messages that were sent from a lane. */
+/**
+ * The shown messages that were sent from a lane.
+ *
+ * @param {Lane} lane
+ */
 export function messagesFrom(lane) {
   const { from, lane: laneOfParty } = data.messages;
   return placesOf(from, (party, i) => laneOfParty[party] === lane && isMessageShown(i));
 }
 
-/** The main items of a lane: steps, operations or roles. */
+/**
+ * The main items of a lane: steps, operations or roles.
+ *
+ * @param {Lane} lane
+ */
 export function mainItems(lane) {
   if (lane.kind === 'test') return itemsOf('check', data.checks);
-  if (lane.phases) return itemsOf(PHASES[lane.kind].type, lane.phases, lane.number);
+  if (lane.kind !== 'client') return itemsOf(PHASE_TYPES[lane.kind], lane.phases, lane.number);
   return lane.operations
     .filter((i) => isOperationShown(data.operations[i]))
     .map((i) => item('operation', i));
 }
 
+/** @param {Item} one */
 export const spanOf = (one) => TYPES[one.type].span(one);
 
-/** The time of an item that has no duration; null if it has one. */
+/**
+ * The time of an item that has no duration; null if it has one.
+ *
+ * @param {Item} one
+ */
 export function momentOf(one) {
   const { fromMicros, toMicros } = spanOf(one);
   return fromMicros === toMicros ? fromMicros : null;
 }
 
+/** @param {Span} span */
 const timeFacts = ({ fromMicros, toMicros }) => [
   ['From', at(fromMicros)],
   ['To', at(toMicros)],
@@ -226,10 +300,12 @@ function operationFacts({ fromMicros, toMicros, key, result, client }) {
   ];
 }
 
+/** @param {number} i */
 function messageFacts(i) {
   const { kinds, kind, outcome } = data.messages;
   const { sentMicros, deliveredMicros, answeredMicros, arrivedMicros, lostMicros } = data.messages;
   const undelivered = lostMicros[i] < 0 ? 'not yet' : 'never';
+  /** @param {number} micros */
   const known = (micros) => (micros < 0 ? '' : at(micros, 1));
   return [
     ['Kind', kinds[kind[i]].name],
@@ -246,10 +322,20 @@ function messageFacts(i) {
 
 // ---- Searching
 
-/** All items whose texts contain this text, ignoring case, in order of time. */
+/**
+ * All items whose texts contain this text, ignoring case, in order of time.
+ *
+ * @param {string} text
+ */
 export function search(text) {
   if (text === '') return [];
   const wanted = new RegExp(text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'), 'i');
+  /**
+   * @template T
+   * @param {ItemType} type
+   * @param {T[]} list
+   * @param {(one: T, i: number) => string[]} textsOf
+   */
   const seek = (type, list, textsOf) =>
     placesOf(list, (one, i) => textsOf(one, i).some((each) => wanted.test(each))).map((i) =>
       item(type, i),
@@ -263,7 +349,12 @@ export function search(text) {
   ]);
 }
 
-/** The steps during a phase, for the details. */
+/**
+ * The steps during a phase, for the details.
+ *
+ * @param {ShardLane} lane
+ * @param {number} i
+ */
 function stepsIn({ phases, steps }, i) {
   const toMicros = phases[i + 1]?.atMicros ?? Infinity;
   return steps

@@ -29,15 +29,21 @@ export function stepPosition(moment = cursor) {
 export const currentStep = (moment = cursor) =>
   (isScript() ? Math.ceil : Math.floor)(stepPosition(moment));
 
+/** @param {number} position */
 export function goToStep(position) {
   const step = clamp(position, 0, steps.length - 1);
   jumpTo(steps[step].atMicros, steps[step].event, step);
   announce(`${stepCaption(step)}\n${statesInWords()}`);
 }
 
+/** @param {number} by */
 export const stepBy = (by) => goToStep((by > 0 ? Math.floor : Math.ceil)(stepPosition()) + by);
 
-/** Goes to the end of the next or previous scene. A test has no scenes, so it skips ten steps. */
+/**
+ * Goes to the end of the next or previous scene. A test has no scenes, so it skips ten steps.
+ *
+ * @param {number} by
+ */
 export function sceneBy(by) {
   const here = stepPosition();
   if (!isScript()) goToStep(Math.round(here) + 10 * by);
@@ -52,6 +58,7 @@ export function goToProblem() {
   changePlace({ cursor: momentOfStep(problem), selected: guiltyItem() ?? selected });
 }
 
+/** @param {number} position */
 export function scrubTo(position) {
   const i = Math.floor(position);
   if (Math.abs(position - Math.round(position)) < 0.04) return goToStep(Math.round(position));
@@ -60,6 +67,7 @@ export function scrubTo(position) {
   else jumpTo(Math.round(from + (to - from) * (position - i)));
 }
 
+/** @param {number} i */
 const stepCaption = (i) => withoutEmpty([steps[i].scene?.caption ?? '', steps[i].text]).join(' ');
 
 /** Moves the cursor to the middle of the next flight. */
@@ -73,12 +81,17 @@ export function goToNextFlight() {
   setCursor(Math.floor((departure + Math.min(departure + usualFlightMicros, ...ends)) / 2));
 }
 
-/** Moves to the next or previous event, of the selected server or of all. */
+/**
+ * Moves to the next or previous event, of the selected server or of all.
+ *
+ * @param {number} by
+ * @param {boolean} ofOne
+ */
 export function stepCursor(by, ofOne) {
   const lane = ofOne && selected ? TYPES[selected.type].lane(selected) : null;
   const number = lane?.kind === 'server' ? lane.number : -1;
-  if (!pane.eventMicros.has(number)) pane.eventMicros.set(number, eventMicrosOf(number));
-  const micros = pane.eventMicros.get(number);
+  const micros = pane.eventMicros.get(number) ?? eventMicrosOf(number);
+  pane.eventMicros.set(number, micros);
   const place =
     by > 0
       ? firstAtLeast(micros.length, (i) => micros[i], cursor.micros + 1)
@@ -88,8 +101,13 @@ export function stepCursor(by, ofOne) {
   announce(statesInWords());
 }
 
-/** The sorted times of events at a server; -1 for all servers. */
+/**
+ * The sorted times of events at a server; -1 for all servers.
+ *
+ * @param {number} number
+ */
 function eventMicrosOf(number) {
+  /** @param {number} server */
   const isIt = (server) => number < 0 || server === number;
   const micros = [];
   for (const { number: server, states } of data.cluster.servers) {

@@ -32,6 +32,7 @@ export const guiltyItem = () =>
 /**
  * If the failure is a wrong result, its path is open from the start.
  *
+ * @param {number} position
  * @returns {CodePlace}
  */
 export function placeOfStart(position) {

@@ -2,6 +2,7 @@
 // is almost the same, if there is one.
 
 import { placesOf } from '../lib/lists.js';
+import { required } from '../lib/required.js';
 import { clientName } from '../data/names.js';
 import { TESTER, blamedOperations, groupOf, livesOf, mainRun } from '../data/run.js';
 import { laneOfServer } from './filters.js';
@@ -12,6 +13,7 @@ import {
   enter,
   laneOf,
   lanes,
+  nothingDrawn,
   operationEndMicros,
   pane,
   serversOf,
@@ -19,19 +21,28 @@ import {
 import { isBeside, selected } from './place.js';
 import { fitGutter } from './viewport.js';
 
+/** @type {Pane[]} */
 export let panes = [];
 
 /** An item is an index into the data of one run. */
 export const selectedPane = () => panes[selected?.isInPassingRun ? 1 : 0];
 
-/** Makes the panes of a run and of the one beside it, and enters the first. */
+/**
+ * Makes the panes of a run and of the one beside it, and enters the first.
+ *
+ * @param {PageData} run
+ */
 export function startPanes(run) {
   const { beside } = run;
   panes = (beside ? [run, beside.run] : [run]).map(newPane);
   enter(panes[0]);
 }
 
-/** Divides the canvas. Returns the panes that are shown. */
+/**
+ * Divides the canvas. Returns the panes that are shown.
+ *
+ * @param {number} whole
+ */
 export function placePanes(whole) {
   panes[0].height = isBeside ? Math.round(whole * 0.55) : whole;
   if (!isBeside) return [panes[0]];
@@ -39,18 +50,26 @@ export function placePanes(whole) {
   return panes;
 }
 
-/** Enters the pane at a y position of the canvas. Returns the position within the pane. */
+/**
+ * Enters the pane at a y position of the canvas. Returns the position within the pane.
+ *
+ * @param {number} y
+ */
 export function enterAt(y) {
   enter(panes[isBeside && y >= panes[1].top ? 1 : 0]);
   return y - pane.top;
 }
 
-/** Makes the pane of a run, and enters it. */
+/**
+ * Makes the pane of a run, and enters it.
+ *
+ * @param {PageData} run
+ */
 function newPane(run) {
   enter({
     data: run,
     lanes: [],
-    drawn: { boxes: [], segments: [] },
+    drawn: nothingDrawn(),
     top: 0,
     height: 0,
     focused: new Set(blamedOperations(run)), // the operations that the verdict mentions
@@ -60,6 +79,8 @@ function newPane(run) {
     callers: new Set(run.clients),
     errorMarks: placesOf(run.marks, ({ kind }) => kind === 'ERROR'),
     eventMicros: new Map(), // the sorted times of all events, by server; -1 stands for all servers
+    shardMoves: new Set(),
+    errors: [],
   });
   fitGutter();
   addLanes();
@@ -77,10 +98,11 @@ function newPane(run) {
 }
 
 function addLanes() {
-  addLane('test', TESTER, 'test');
-  for (const number of clientNumbers()) addLane('client', number, clientName(number));
+  lanes.push(newLane('test', TESTER, 'test'));
+  for (const number of clientNumbers()) lanes.push(newLane('client', number, clientName(number)));
   for (const { number, phases, steps } of data.shards) {
-    addLane('shard', number, 'shard ' + number, {
+    lanes.push({
+      ...newLane('shard', number, 'shard ' + number),
       phases: withEnds(phases),
       steps: withEnds(steps),
     });
@@ -90,23 +112,40 @@ function addLanes() {
     // A group with only one server needs no lane of its own.
     if (areSeveralGroups() && servers.length > 1) {
       const phases = withEnds(groupPhases(servers));
-      addLane('group', group, 'group ' + group, { lives: livesOf(data, group), phases });
+      lanes.push({
+        ...newLane('group', group, 'group ' + group),
+        lives: livesOf(data, group),
+        phases,
+      });
     }
     for (const { number, roles } of servers) {
       const progress = withEnds(progressOf(number));
-      addLane('server', number, 'S' + number, { phases: withEnds(roles), progress });
+      lanes.push({ ...newLane('server', number, 'S' + number), phases: withEnds(roles), progress });
     }
   }
 }
 
-function addLane(kind, number, name, more = {}) {
-  lanes.push({ kind, number, name, operations: [], rows: 1, marks: [], y: 0, height: 0, ...more });
+/**
+ * @template {Lane['kind']} Kind
+ * @param {Kind} kind
+ * @param {number} number
+ * @param {string} name
+ * @returns {PlainLane<Kind>}
+ */
+function newLane(kind, number, name) {
+  const latestMicros = new Float64Array();
+  return { kind, number, name, operations: [], latestMicros, rows: 1, marks: [], y: 0, height: 0 };
 }
 
-/** Gives each element the time at which the next one begins, or the run ends. */
+/**
+ * Gives each element the time at which the next one begins, or the run ends.
+ *
+ * @template {Timed} T
+ * @param {T[]} list
+ * @returns {Lasting<T>[]}
+ */
 function withEnds(list) {
-  list.forEach((one, i) => (one.toMicros = list[i + 1]?.atMicros ?? data.endMicros));
-  return list;
+  return list.map((one, i) => ({ ...one, toMicros: list[i + 1]?.atMicros ?? data.endMicros }));
 }
 
 // Includes clients that sent messages but called no operation.
@@ -116,12 +155,21 @@ function clientNumbers() {
   return [...numbers].sort((a, b) => a - b);
 }
 
-/** The changes to a server's commit index and applied index. */
+/**
+ * The changes to a server's commit index and applied index.
+ *
+ * @param {number} server
+ */
 function progressOf(server) {
-  const { hasLog, states } = data.cluster.servers.find(({ number }) => number === server);
+  const { hasLog, states } = required(data.cluster.servers.find(({ number }) => number === server));
+  /** @param {number} index */
   const text = (index) => (index < 0 ? '?' : index);
+  /**
+   * @param {ClusterData.State} now
+   * @param {number} i
+   */
   const changes = (now, i) =>
-    ['commit', 'applied'].some((it) => now[it] !== (states[i - 1]?.[it] ?? -1));
+    now.commit !== (states[i - 1]?.commit ?? -1) || now.applied !== (states[i - 1]?.applied ?? -1);
   return (hasLog ? states.filter(changes) : []).map(({ atMicros, commit, applied }) => ({
     atMicros,
     commit: text(commit),
@@ -131,7 +179,7 @@ function progressOf(server) {
 
 function indexOperations() {
   data.operations.forEach((operation, i) => {
-    operation.lane = laneOf('client', operation.client);
+    operation.lane = required(laneOf('client', operation.client));
     operation.lane.operations.push(i);
   });
   for (const lane of lanes) {
@@ -143,8 +191,10 @@ function indexOperations() {
 }
 
 // Puts concurrent operations of a lane into different rows, up to a limit.
+/** @param {Lane} lane */
 function putInRows(lane) {
   const most = 4;
+  /** @type {number[]} */
   const freeMicros = []; // when each row becomes free
   for (const i of lane.operations) {
     const operation = data.operations[i];
@@ -156,7 +206,11 @@ function putInRows(lane) {
   lane.rows = Math.max(1, freeMicros.length);
 }
 
-/** For each place, the latest end up to there. These values grow, which allows binary search. */
+/**
+ * For each place, the latest end up to there. These values grow, which allows binary search.
+ *
+ * @param {number[]} endsMicros
+ */
 function latestEndsMicros(endsMicros) {
   let mostMicros = -Infinity;
   return Float64Array.from(endsMicros, (micros) => (mostMicros = Math.max(mostMicros, micros)));
@@ -174,24 +228,32 @@ function indexMessages() {
 
 /** Finds the lanes of all senders and receivers. They change when a group's servers are shown. */
 export function joinLanes() {
-  data.messages.lane = data.messages.parties.map(({ kind, number }) =>
-    kind === 'SERVER' ? laneOfServer(number) : laneOf('client', number),
+  data.messages.lane = data.messages.parties.map(
+    ({ kind, number }) =>
+      /** @type {Lane} */ (kind === 'SERVER' ? laneOfServer(number) : laneOf('client', number)),
   );
 }
 
-/** What a group was from some time on: its leader and that one's term, and how many servers ran. */
+/**
+ * What a group was from some time on: its leader and that one's term, and how many servers ran.
+ *
+ * @param {PageData.Server[]} servers
+ */
 function groupPhases(servers) {
   const changes = servers
     .flatMap(({ number, roles }) => roles.map((role) => ({ ...role, number })))
     .sort((a, b) => a.atMicros - b.atMicros);
+  /** @type {Map<number, PageData.Phase & {number: number}>} */
   const now = new Map();
+  /** @type {GroupPhase[]} */
   const phases = [];
   for (const change of changes) {
     now.set(change.number, change);
     const running = [...now.values()].filter(({ role }) => role !== 'DOWN');
     const leader = running
       .filter(({ role }) => role === 'LEADER')
-      .reduce((best, one) => (best && best.term >= one.term ? best : one), null);
+      .sort((a, b) => b.term - a.term)
+      .at(0);
     const phase = {
       atMicros: change.atMicros,
       leader: leader?.number ?? null,
@@ -200,8 +262,10 @@ function groupPhases(servers) {
       size: servers.length,
     };
     if (phases.at(-1)?.atMicros === phase.atMicros) phases.pop();
-    const isNews = (property) => phases.at(-1)?.[property] !== phase[property];
-    if (['leader', 'term', 'running'].some(isNews)) phases.push(phase);
+    const last = phases.at(-1);
+    const isSame =
+      last?.leader === phase.leader && last.term === phase.term && last.running === phase.running;
+    if (!isSame) phases.push(phase);
   }
   return phases;
 }

@@ -22,25 +22,53 @@ export let currentView = 'cluster';
 /** @type {Item | null} */
 export let selected = null;
 export let isBeside = false;
-/** The servers and clients that the selection involves. */
+/**
+ * The servers and clients that the selection involves.
+ *
+ * @type {Party[]}
+ */
 export let selectedParties = [];
-/** The index of the operation that the selection is or belongs to; null if there is none. */
+/**
+ * The index of the operation that the selection is or belongs to; null if there is none.
+ *
+ * @type {number | null}
+ */
 export let followed = null;
-/** Its attempts; see attemptsOf. */
+/**
+ * Its attempts; see attemptsOf.
+ *
+ * @type {Attempt[]}
+ */
 export let followedAttempts = [];
-/** Its requests in the log, including any that cannot be traced to one attempt. */
+/**
+ * Its requests in the log, including any that cannot be traced to one attempt.
+ *
+ * @type {Entry[]}
+ */
 export let followedEntries = [];
 
-/** Whether the selection is this server, which the timeline draws as a series of roles. */
+/** @returns {Operation | undefined} */
+export const followedOperation = () => mainRun.operations[followed ?? -1];
+
+/**
+ * Whether the selection is this server, which the timeline draws as a series of roles.
+ *
+ * @param {number} number
+ */
 export const isSelectedServer = (number) =>
   selected?.type === 'role' && !selected.isInPassingRun && selected.server === number;
 
+/** @param {number} index */
 export const isSelectedMessage = (index) =>
   selected?.type === 'message' && !selected.isInPassingRun && selected.index === index;
 
 let leaveListener = () => {};
 
-/** Tells a view as soon as the moment or the view changes, before the next frame. */
+/**
+ * Tells a view as soon as the moment or the view changes, before the next frame.
+ *
+ * @param {() => void} listener
+ */
 export function onLeave(listener) {
   leaveListener = listener;
 }
@@ -96,7 +124,12 @@ export function changed(place, changes) {
  */
 export const changePlace = (changes) => setPlace(changed(currentPlace, changes));
 
-/** The nearest range that the timeline can show, in whole microseconds. */
+/**
+ * The nearest range that the timeline can show, in whole microseconds.
+ *
+ * @param {number} fromMicros
+ * @param {number} toMicros
+ */
 export function rangeOf(fromMicros, toMicros) {
   const endMicros = Math.max(mainRun.endMicros, mainRun.beside?.run.endMicros ?? 0);
   const margin = Math.round(Math.max(500, endMicros * 0.02));

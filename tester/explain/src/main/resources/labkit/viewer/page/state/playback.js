@@ -2,6 +2,8 @@
 // shows both. The clock slows down while a message is in flight, and speeds up in between.
 
 import { clamp, element } from '../lib/dom.js';
+import { lastOf } from '../lib/lists.js';
+import { required } from '../lib/required.js';
 import { flightsAt, isHeartbeat, nextDepartureMicros, usualFlightMicros } from '../data/flights.js';
 import { problemAt } from '../data/moment.js';
 import { isScript, mainRun } from '../data/run.js';
@@ -26,12 +28,14 @@ export function togglePlaying() {
   startPlaying(playFrame, stepPosition() > finalStep());
 }
 
+/** @param {number} nowMillis */
 function playFrame(nowMillis) {
-  const millis = clamp(nowMillis - playback.lastMillis, 0, 100) * Number(element('speed').value);
-  playback.lastMillis = nowMillis;
-  playback.frame = requestAnimationFrame(playFrame);
-  playback.restMillis -= millis;
-  if (playback.restMillis > 0 || playback.isWaiting) return;
+  const current = required(playback);
+  const millis = clamp(nowMillis - current.lastMillis, 0, 100) * Number(element('speed').value);
+  current.lastMillis = nowMillis;
+  current.frame = requestAnimationFrame(playFrame);
+  current.restMillis -= millis;
+  if (current.restMillis > 0 || current.isWaiting) return;
   const next = Math.floor(stepPosition()) + 1;
   if (next > finalStep()) {
     if (isAnswerNext()) return goToStep(steps.length);
@@ -46,26 +50,31 @@ function playFrame(nowMillis) {
   else {
     setCursor(reached.micros, reached.event, next);
     const isRunningOn = next === finalStep() && canRunOn() && !isAnswerNext();
-    playback.restMillis = isScript() && !isRunningOn ? STEP_MILLIS : 0;
+    current.restMillis = isScript() && !isRunningOn ? STEP_MILLIS : 0;
   }
   drawIfDue();
 }
 
 /** Playing stops at the answer, unless it began there. */
-const isAnswerNext = () => steps.at(-1).isAnswer && !playback.isPastAnswer;
+const isAnswerNext = () => lastOf(steps).isAnswer && !playback?.isPastAnswer;
 
 /** In the playground, the clock keeps running past the end of a script that has not failed. */
 const canRunOn = () => playground.advance !== undefined && mainRun.verdict.result === 'PASSED';
 
 async function runOn() {
-  const current = playback;
+  const current = required(playback);
   current.isWaiting = true;
-  const hasMore = await playground.advance();
+  const hasMore = await playground.advance?.();
   current.isWaiting = false;
   if (!hasMore && playback === current) stopPlaying();
 }
 
-/** The virtual time after this much wall-clock time. It never skips a departure. */
+/**
+ * The virtual time after this much wall-clock time. It never skips a departure.
+ *
+ * @param {number} micros
+ * @param {number} millis
+ */
 function advanced(micros, millis) {
   const rates = flightsAt(micros).map(({ index, startMicros, endMicros }) => {
     const duration = Math.max(endMicros - startMicros, usualFlightMicros);

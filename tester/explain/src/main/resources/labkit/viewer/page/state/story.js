@@ -11,12 +11,14 @@ import {
   followed,
   followedAttempts,
   followedEntries,
+  followedOperation,
 } from './place.js';
 
 /**
  * Selects an operation, which opens its story.
  *
- * @param {Item['entry']} entry the copy of its request in a log that the user has clicked, if any
+ * @param {number} operation
+ * @param {Item['entry']} [entry] the copy of its request in a log that the user has clicked, if any
  */
 export function openStory(operation, entry = undefined) {
   changePlace({ selected: { type: 'operation', index: operation, server: null, entry } });
@@ -33,16 +35,20 @@ export const storyMicros = () =>
 
 /** The open story's finding, once its operation has gone wrong. */
 export function followedFinding(micros = storyMicros()) {
-  const finding = findingOf(followed);
+  const finding = followed === null ? undefined : findingOf(followed);
   if (!finding) return undefined;
   // A server's reply is wrong as soon as it is sent, whether or not it arrives.
-  const { message } = followedAttempts.find(({ isWrong }) => isWrong) ?? {};
-  const sinceMicros =
-    mainRun.messages.answeredMicros[message] ?? mainRun.operations[followed].toMicros;
+  const { message = -1 } = followedAttempts.find(({ isWrong }) => isWrong) ?? {};
+  const sinceMicros = mainRun.messages.answeredMicros[message] ?? followedOperation()?.toMicros;
   return (sinceMicros ?? 0) <= micros ? finding : undefined;
 }
 
-/** The log indexes of the open story that these servers have at the cursor, most important first. */
+/**
+ * The log indexes of the open story that these servers have at the cursor, most important first.
+ *
+ * @param {number} group
+ * @param {Server[]} servers
+ */
 export function followedIndexes(group, servers) {
   const entries = [...followedEntries, ...followedAttempts.flatMap((it) => it.entries)];
   // An entry that was overwritten or compacted long ago would only take room from the others.
@@ -63,5 +69,5 @@ export function involvedClients() {
   const { operations, clients } = mainRun;
   const involved = blamedOperations(mainRun);
   if (clients.length <= MANY_CLIENTS || involved.length === 0) return null;
-  return new Set([...involved, followed].flatMap((i) => operations[i]?.client ?? []));
+  return new Set([...involved, followed ?? -1].flatMap((i) => operations[i]?.client ?? []));
 }

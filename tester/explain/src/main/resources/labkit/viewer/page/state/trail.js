@@ -12,8 +12,13 @@ import { currentPlace, currentView, setPlace } from './place.js';
 /** Browsers limit how often a page may change its address, so a drag is saved once it pauses. */
 const SAVE_PAUSE_MILLIS = 100;
 
-/** The place that the current entry of the history stands for, and its address. */
+/**
+ * The place that the current entry of the history stands for, and its address.
+ *
+ * @type {Place | undefined}
+ */
 let savedPlace;
+/** @type {string | undefined} */
 let savedAddress;
 
 /**
@@ -22,16 +27,30 @@ let savedAddress;
  */
 let needsNewEntry = true;
 
-/** If the latest gesture goes on when it is repeated, what it was. */
+/**
+ * If the latest gesture goes on when it is repeated, what it was.
+ *
+ * @type {string | undefined}
+ */
 let repeatable;
 
-/** The place that the page shows in place of one from another run. */
+/**
+ * The place that the page shows in place of one from another run.
+ *
+ * @type {Place | undefined}
+ */
 let substitute;
 
+/** @type {number | undefined} */
 let pauseTimer;
 
 export function startTrail() {
   addEventListener('popstate', () => mainRun && followAddress(Boolean(playground.server)));
+  /**
+   * @template {keyof WindowEventMap} Type
+   * @param {Type} type
+   * @param {(event: WindowEventMap[Type]) => void} listener
+   */
   const on = (type, listener) => addEventListener(type, listener, { capture: true, passive: true });
   // The run keeps playing until the button is released, and that is not another move.
   on('pointerdown', () => playback || beginGesture());
@@ -41,7 +60,7 @@ export function startTrail() {
   on('keydown', ({ key }) => beginGesture(`${key} in ${currentView}`));
 }
 
-/** @param kind given if a series of such gestures counts as one, such as presses of an arrow key */
+/** @param {string} [kind] given if a series of such gestures counts as one, such as presses of an arrow key */
 function beginGesture(kind = undefined) {
   if (!mainRun || (kind !== undefined && kind === repeatable)) return;
   savePlace();
@@ -52,7 +71,7 @@ function beginGesture(kind = undefined) {
 /**
  * Goes to the place in the address, as after a reload or Back. Returns whether it has one.
  *
- * @param acceptsOtherRun each action in the playground makes another run, which usually shares its
+ * @param {boolean} [acceptsOtherRun] each action in the playground makes another run, which usually shares its
  *   past with the one before
  */
 export function followAddress(acceptsOtherRun = false) {

@@ -29,33 +29,58 @@ export const view = {
   bottom: 0,
 };
 
+/** @param {number} micros */
 export const xOf = (micros) => GUTTER + (micros - view.fromMicros) * view.scale;
+
+/** @param {number} x */
 export const microsAt = (x) => view.fromMicros + (x - GUTTER) / view.scale;
 
+/** @param {number} x */
 export const isInPlot = (x) => x >= GUTTER && x <= view.width;
 
+/** @param {number} x */
 export const inPlot = (x) => Math.max(GUTTER, Math.min(view.width, x));
 
+/** @param {number} micros */
 export const moment = (micros) => ({ fromMicros: micros, toMicros: micros });
 
-/** The range [first, end) of places whose times are in view. */
+/**
+ * The range [first, end) of places whose times are in view.
+ *
+ * @param {number} length
+ * @param {(place: number) => number} microsOf
+ */
 export const placesInView = (length, microsOf) => [
   firstAtLeast(length, microsOf, view.fromMicros),
   firstAtLeast(length, microsOf, view.toMicros),
 ];
 
-/** The range [first, end) of places that has all items that overlap the view, and perhaps others. */
+/**
+ * The range [first, end) of places that has all items that overlap the view, and perhaps others.
+ *
+ * @param {Float64Array} latestMicros
+ * @param {(place: number) => number} startMicrosOf
+ */
 export function reachingIntoView(latestMicros, startMicrosOf) {
   const first = firstAtLeast(latestMicros.length, (i) => latestMicros[i], view.fromMicros);
   return [first, Math.max(first, firstAtLeast(latestMicros.length, startMicrosOf, view.toMicros))];
 }
 
-/** The places of the items that last into the view, in a list in which each ends the one before. */
+/**
+ * The places of the items that last into the view, in a list in which each ends the one before.
+ *
+ * @param {Timed[]} list
+ */
 export function* lastingInView(list) {
   for (let i = lastBegun(list, view.fromMicros); list[i]?.atMicros <= view.toMicros; i++) yield i;
 }
 
-/** The phases in view that are at least a pixel wide, as [place, x1, x2], within a span of time. */
+/**
+ * The phases in view that are at least a pixel wide, as [place, x1, x2], within a span of time.
+ *
+ * @param {Lasting[]} phases
+ * @param {Partial<Span>} [span]
+ */
 export function* phasesInView(phases, { fromMicros = -Infinity, toMicros = Infinity } = {}) {
   let lastX = GUTTER;
   for (const i of lastingInView(phases)) {
@@ -68,12 +93,17 @@ export function* phasesInView(phases, { fromMicros = -Infinity, toMicros = Infin
   }
 }
 
+/**
+ * @param {number} fromMicros
+ * @param {number} toMicros
+ */
 export const show = (fromMicros, toMicros) => changePlace({ range: rangeOf(fromMicros, toMicros) });
 
 export const showWhole = () => show(-data.endMicros * 0.01 - 200, data.endMicros * 1.01 + 200);
 
 export const showStart = () => changePlace({ range: openingRange() });
 
+/** @param {number} factor */
 export function zoom(factor, aroundMicros = (view.fromMicros + view.toMicros) / 2) {
   const spanMicros = view.toMicros - view.fromMicros;
   const kept = Math.max(SHORTEST_MICROS, spanMicros * factor) / spanMicros;
@@ -83,12 +113,17 @@ export function zoom(factor, aroundMicros = (view.fromMicros + view.toMicros) / 
   );
 }
 
+/** @param {number} share */
 export function move(share) {
   const byMicros = (view.toMicros - view.fromMicros) * share;
   show(view.fromMicros + byMicros, view.toMicros + byMicros);
 }
 
-/** Moves a time span into view. Zooms out only if it is longer than the current range. */
+/**
+ * Moves a time span into view. Zooms out only if it is longer than the current range.
+ *
+ * @param {Span} span
+ */
 export function bringIntoView({ fromMicros, toMicros }) {
   const spanMicros = view.toMicros - view.fromMicros;
   const middleMicros = (fromMicros + toMicros) / 2;

@@ -8,10 +8,15 @@ import { jumpTo } from '../state/cursor.js';
 import { cursor } from '../state/place.js';
 import { withLinksAt } from './code/mentions.js';
 
-/** Empty unless the run was recorded with FIELD=. */
+/**
+ * Empty unless the run was recorded with FIELD=.
+ *
+ * @param {number} server
+ */
 export function fieldParts(server) {
   if (!hasFields()) return [];
   const types = fieldsAt(server, cursor);
+  /** @param {string} text */
   const remark = (text) => html('p', { class: 'faint' }, oneLine(text));
   return [
     html('h3', {}, `Your fields at ${at(cursor.micros, 1)}`),
@@ -35,6 +40,11 @@ export function fieldParts(server) {
   ];
 }
 
+/**
+ * @param {Change} change
+ * @param {string} look
+ * @param {string} label
+ */
 const changeButton = ({ atMicros, event }, look, label) =>
   html(
     'button',
@@ -42,6 +52,10 @@ const changeButton = ({ atMicros, event }, look, label) =>
     label,
   );
 
+/**
+ * @param {{name: string, value: FieldData.Value, previous?: FieldData.Value}} row
+ * @param {number} server
+ */
 function fieldRow({ name, value, previous }, server) {
   return [
     html('dt', {}, name),
@@ -57,7 +71,11 @@ function fieldRow({ name, value, previous }, server) {
   ];
 }
 
-/** Moves the cursor if the user has clicked a value, and returns whether they have. */
+/**
+ * Moves the cursor if the user has clicked a value, and returns whether they have.
+ *
+ * @param {Event} event
+ */
 export function goToClickedChange({ target }) {
   const { changeMicros, changeEvent } = closestData(target, '[data-change-event]');
   if (changeEvent === undefined) return false;

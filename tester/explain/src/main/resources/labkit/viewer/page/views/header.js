@@ -8,6 +8,7 @@ import { findingOf } from '../data/service.js';
 import { playground } from '../state/mode.js';
 import { withLinks } from './code/mentions.js';
 
+/** @type {Record<string, string>} */
 const BADGES = { PASSED: 'passed', FAILED: 'failed' };
 
 export function fillHeader() {
@@ -49,7 +50,7 @@ export function fillHeader() {
  * Shows the run's verdict, or else withdraws it: in the playground, the script or the solution may
  * have changed since.
  *
- * @param label what to say instead; empty if the verdict holds
+ * @param {string} label what to say instead; empty if the verdict holds
  */
 export function showOutdated(label) {
   document.body.classList.toggle('outdated', label !== '');
@@ -59,13 +60,22 @@ export function showOutdated(label) {
   element('result').className = classes('badge', !other && (BADGES[result] ?? 'warning'));
 }
 
-/** A suspect line is followed by its fact, which says which of its executions is meant. */
+/**
+ * A suspect line is followed by its fact, which says which of its executions is meant.
+ *
+ * @param {Report.Line} line
+ * @param {Report.Line | undefined} next
+ */
 function reportLine({ role, indent, text, source = undefined }, next) {
   const fact = role === 'SUSPECT' ? next?.text : undefined;
   return [' '.repeat(indent), ...withLinks(withScriptNames(text), fact), source && ` | ${source}`];
 }
 
-/** Rounds the report's times to the page's three decimals. */
+/**
+ * Rounds the report's times to the page's three decimals.
+ *
+ * @param {string} text
+ */
 const bannerText = (text) =>
   withLinks(withScriptNames(oneLine(text)).replace(/\b(\d+\.\d{6}) s\b/g, (_, it) => at(it * 1e6)));
 
@@ -110,7 +120,12 @@ function fillVerdict() {
   );
 }
 
-/** Such as what the kit observed in a hang, and an exception that a future has captured. */
+/**
+ * Such as what the kit observed in a hang, and an exception that a future has captured.
+ *
+ * @param {Report.Line} line
+ * @param {string[]} shown
+ */
 function isWorthAdding({ role, text }, shown) {
   const namesCode = (role === 'NOTE' || role === 'REMARK') && /\.java:\d/.test(text);
   const isFailure = mainRun.verdict.result === 'FAILED';
@@ -123,8 +138,9 @@ function isWorthAdding({ role, text }, shown) {
 
 const isStoryOfProof = () =>
   mainRun.focus.operations.includes(mainRun.service.guilty) &&
-  mainRun.cluster.problem.servers.length === 0;
+  mainRun.cluster.problem?.servers.length === 0;
 
+/** @param {ReproScript | undefined} script */
 function fillScript(script) {
   element('show-script').hidden = !script;
   if (!script) return;
@@ -139,7 +155,7 @@ export async function copyReplay() {
     await navigator.clipboard.writeText(mainRun.run.replay);
     element('copy').textContent = 'Copied';
   } catch {
-    getSelection().selectAllChildren(element('replay'));
+    getSelection()?.selectAllChildren(element('replay'));
     element('copy').textContent = 'Selected; press Ctrl+C to copy';
   }
 }

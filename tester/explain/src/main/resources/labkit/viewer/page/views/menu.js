@@ -1,8 +1,9 @@
 // A click on a server, a message or a client selects it, and opens this panel: what is known about
 // it, and what the playground can do with it.
 
-import { clamp, element, html, isNavigationKey, namedValues } from '../lib/dom.js';
+import { clamp, closest, element, html, isNavigationKey, namedValues } from '../lib/dom.js';
 import { following, lastBegun } from '../lib/lists.js';
+import { required } from '../lib/required.js';
 import { at, oneLine } from '../lib/text.js';
 import { messageTitle } from '../data/flights.js';
 import { clientsAt, serversAt, serverFacts, serverTitle } from '../data/moment.js';
@@ -19,49 +20,83 @@ import { fieldParts, goToClickedChange } from './fields.js';
 import { codeActions } from './code/links.js';
 import { withLinksAt } from './code/mentions.js';
 
-/** The element whose panel is open. It gets the focus back afterward. */
+/** @typedef {HTMLElement | SVGElement} Actor */
+/** @typedef {{title: string, facts: Facts, texts?: Facts, actions: Action[], origin?: TextOrigin}} Menu */
+
+/**
+ * The element whose panel is open. It gets the focus back afterward.
+ *
+ * @type {Actor | null}
+ */
 let menuOwner = null;
 
 const MENU_TARGETS = '[data-server], [data-message], [data-client]';
 
-/** The selection that the panel's own has replaced. */
+/**
+ * The selection that the panel's own has replaced.
+ *
+ * @type {Item | null}
+ */
 let previousSelection = null;
 
-/** The timeline draws a server as its roles, and a client as its calls. */
+/**
+ * The timeline draws a server as its roles, and a client as its calls.
+ *
+ * @param {DOMStringMap} subject
+ */
 function itemOf({ server, message, client }) {
   if (message !== undefined) return item('message', Number(message));
   if (server !== undefined) {
-    const { roles } = mainRun.servers.find(({ number }) => number === Number(server));
+    const { roles } = required(mainRun.servers.find(({ number }) => number === Number(server)));
     return roles.length > 0 ? item('role', lastBegun(roles, cursor.micros), Number(server)) : null;
   }
   const { call } = clientAtCursor(Number(client));
   return call ? item('operation', call.index) : null;
 }
 
-const clientAtCursor = (number) => clientsAt(cursor).find((each) => each.number === number);
+/** @param {number} number */
+const clientAtCursor = (number) =>
+  required(clientsAt(cursor).find((each) => each.number === number));
 
-/** The element that now stands for a server, a message or a client, in the same part of the page. */
+/**
+ * @param {ParentNode} area
+ * @param {string} selector
+ */
+const actorsIn = (area, selector) => /** @type {Actor[]} */ ([...area.querySelectorAll(selector)]);
+
+/**
+ * The element that now stands for a server, a message or a client, in the same part of the page.
+ *
+ * @param {Element} area
+ * @param {DOMStringMap} subject
+ */
 function findAgain(area, { server, message, client, reply }) {
+  /** @param {Actor} element */
   const isSame = ({ dataset: it }) =>
     it.server === server && it.message === message && it.client === client && it.reply === reply;
-  return [...area.querySelectorAll(MENU_TARGETS)].find(isSame);
+  return actorsIn(area, MENU_TARGETS).find(isSame);
 }
 
+/** @param {Actor} target */
 function select(target) {
   stopPlaying();
   const dataset = { ...target.dataset };
-  const [area, bounds] = [target.closest('[id]'), target.getBoundingClientRect()];
+  const [area, bounds] = [required(target.closest('[id]')), target.getBoundingClientRect()];
   previousSelection = selected;
   changePlace({ selected: itemOf(dataset) });
   if (currentView === 'timeline') return; // it has a panel of its own
   // Opening or closing a story rearranges the page.
   drawNow();
   const owner = findAgain(area, dataset);
-  const isShown = owner?.checkVisibility();
-  openMenu(isShown ? owner : target, dataset, isShown ? owner.getBoundingClientRect() : bounds);
+  if (owner?.checkVisibility()) openMenu(owner, dataset, owner.getBoundingClientRect());
+  else openMenu(target, dataset, bounds);
 }
 
-/** @param {DOMStringMap} subject */
+/**
+ * @param {Actor} owner
+ * @param {DOMStringMap} subject
+ * @param {DOMRect} anchor
+ */
 function openMenu(owner, subject, anchor) {
   const { server, message, client, reply } = subject;
   let content;
@@ -69,6 +104,7 @@ function openMenu(owner, subject, anchor) {
   else if (message !== undefined) content = messageMenu(Number(message), reply === 'true');
   else content = clientMenu(Number(client));
   const { title, facts, texts = [], actions = [], origin } = content;
+  /** @param {string} text */
   const linked = (text) => withLinksAt(text, origin);
   const factLines = facts.map(([name, value]) => [name, oneLine(value)]);
   const notes = actions.map(({ note }) => note).filter(Boolean);
@@ -90,6 +126,10 @@ function openMenu(owner, subject, anchor) {
 const menuStops = () =>
   /** @type {HTMLElement[]} */ ([...element('menu').querySelectorAll('button:enabled, summary')]);
 
+/**
+ * @param {HTMLElement} menu
+ * @param {DOMRect} anchor
+ */
 function placeMenu(menu, anchor) {
   const { offsetWidth: width, offsetHeight: height } = menu;
   const left = anchor.right + 8 + width < innerWidth ? anchor.right + 8 : anchor.left - 8 - width;
@@ -109,27 +149,36 @@ export function closeMenu() {
   element('menu').hidden = true;
 }
 
+/** @param {Action} action */
 export function actionButton({ label, title, run, isDisabled }) {
   const button = html('button', { title, disabled: isDisabled && '' }, label);
   button.onclick = () => {
     closeMenu();
-    run();
+    run?.();
   };
   return button;
 }
 
-/** A click that was only the way to an action leaves the user following the same operation. */
+/**
+ * A click that was only the way to an action leaves the user following the same operation.
+ *
+ * @param {Action[]} [actions]
+ */
 const playgroundActions = (actions = []) =>
   actions.map((action) => ({
     ...action,
     run() {
       changePlace({ selected: previousSelection });
-      action.run();
+      action.run?.();
     },
   }));
 
+/**
+ * @param {number} number
+ * @returns {Menu}
+ */
 function serverMenu(number) {
-  const server = serversAt(cursor).find((each) => each.number === number);
+  const server = required(serversAt(cursor).find((each) => each.number === number));
   return {
     title: serverTitle(server),
     facts: serverFacts(server),
@@ -137,17 +186,27 @@ function serverMenu(number) {
   };
 }
 
+/**
+ * @param {number} index
+ * @param {boolean} isReply
+ * @returns {Menu}
+ */
 function messageMenu(index, isReply) {
   enter(panes[0]);
+  const one = item('message', index);
   return {
     title: (isReply ? 'Reply to ' : '') + messageTitle(index),
-    facts: TYPES.message.facts({ index }).slice(1),
-    texts: TYPES.message.texts({ index }),
-    origin: TYPES.message.origin({ index }),
+    facts: TYPES.message.facts(one).slice(1),
+    texts: TYPES.message.texts(one),
+    origin: TYPES.message.origin?.(one),
     actions: [...playgroundActions(playground.message?.(index, isReply)), ...codeActions(index)],
   };
 }
 
+/**
+ * @param {number} number
+ * @returns {Menu}
+ */
 function clientMenu(number) {
   const client = clientAtCursor(number);
   const { name, call, reach } = client;
@@ -165,13 +224,17 @@ function clientMenu(number) {
   };
 }
 
-/** Moving the cursor closes the panel, so this reopens it for the same server at the new time. */
+/**
+ * Moving the cursor closes the panel, so this reopens it for the same server at the new time.
+ *
+ * @param {Event} event
+ */
 function followChange(event) {
   const menu = element('menu');
   const [server, place] = [menuOwner?.dataset.server, menu.style.cssText];
   if (!goToClickedChange(event)) return;
   drawNow();
-  const owner = [...document.querySelectorAll(`[data-server="${server}"]`)].find(
+  const owner = actorsIn(document, `[data-server="${server}"]`).find(
     (it) => it.getClientRects().length > 0,
   );
   if (!owner) return; // a static field may be older than the server
@@ -186,8 +249,9 @@ function followChange(event) {
 export function startMenus() {
   onLeave(closeMenu);
   const stage = element('stage');
+  /** @param {MouseEvent | KeyboardEvent} event */
   const activate = (event) => {
-    const target = event.target.closest(MENU_TARGETS);
+    const target = closest(event.target, MENU_TARGETS);
     if (!target) return;
     event.preventDefault();
     event.stopPropagation();

@@ -9,6 +9,7 @@ import {
   setAria,
   uiScale,
 } from '../lib/dom.js';
+import { lastOf } from '../lib/lists.js';
 import { trace } from '../data/code.js';
 import { clientsAt, groupsAt, problemAt } from '../data/moment.js';
 import { hasLogs, isHistory, isScript, mainRun } from '../data/run.js';
@@ -55,7 +56,11 @@ import { drawDetails } from './timeline/details.js';
 import { invalidateOverview } from './timeline/overview.js';
 import { drawTimeline, fitCanvas } from './timeline/timeline.js';
 
-/** Whether the user wants the storyboard; null until they say. */
+/**
+ * Whether the user wants the storyboard; null until they say.
+ *
+ * @type {boolean | null}
+ */
 let wantsStoryboard = null;
 
 /** Five rows that are tall enough to show a command below its term. */
@@ -106,6 +111,7 @@ function drawClusterOrTimeline() {
   timings.lastDrawMillis = Math.max(0.01, performance.now() - beginMillis);
 }
 
+/** @param {Call[]} calls */
 function showPanels(calls) {
   // On a laptop screen, a failure or a story needs the storyboard's room.
   const hasRoom = (element('verdict').hidden && followed === null) || innerHeight / uiScale() > 820;
@@ -147,6 +153,7 @@ function logsHeight() {
   return Math.max(isPresenting() ? 0 : readable, height - (48 + 20.5 * rows) * scale);
 }
 
+/** @param {string} name */
 function switchView(name) {
   if (!mainRun) return;
   if (name === 'code') stopPlaying();
@@ -168,10 +175,11 @@ function togglePresenting() {
 const isPresenting = () => document.documentElement.classList.contains('presenting');
 
 function toggleStoryboard() {
-  wantsStoryboard = element('storyboard').hidden;
+  wantsStoryboard = element('storyboard').hidden === true;
   redraw();
 }
 
+/** @param {string} scheme */
 function setScheme(scheme) {
   document.documentElement.dataset.scheme = scheme;
   readColors();
@@ -184,6 +192,7 @@ const showHelp = () => element(currentView === 'code' ? 'code-help' : 'help').sh
 
 // ---- Keys and buttons
 
+/** @type {Keys} */
 const SHARED_KEYS = {
   ' ': () => currentView !== 'code' && togglePlaying(),
   c: () => trace && switchView('code'),
@@ -195,6 +204,7 @@ const SHARED_KEYS = {
   '?': showHelp,
 };
 
+/** @type {Keys} */
 const CLUSTER_KEYS = {
   ArrowRight: () => stepBy(1),
   ArrowLeft: () => stepBy(-1),
@@ -215,8 +225,10 @@ const CLUSTER_KEYS = {
   },
 };
 
+/** @param {KeyboardEvent} event */
 function onKey(event) {
-  const { target, key } = event;
+  const { key } = event;
+  const target = /** @type {Element} */ (event.target);
   const isTyping = target.matches('input:not([type="checkbox"], [type="range"]), textarea, pre');
   const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
   // A letter is a shortcut even in a drop-down list, where it would make another choice.
@@ -237,7 +249,11 @@ function onKey(event) {
   action();
 }
 
-/** The source has the focus by default, and its keys move the current line, which it follows. */
+/**
+ * The source has the focus by default, and its keys move the current line, which it follows.
+ *
+ * @param {Element} focused
+ */
 const navigatesItself = (focused) =>
   focused.matches('select') ||
   (!focused.matches('body, #code-source, #steps') && canScroll(focused));
@@ -254,6 +270,7 @@ function releaseListsAfterClicks() {
 
 export function startShell() {
   startFrames(drawPage);
+  /** @param {() => void} action */
   const withRun = (action) => () => mainRun && action();
   const buttons = {
     'show-cluster': () => switchView('cluster'),
@@ -309,5 +326,5 @@ function goToProof() {
 /** The operation whose reply made the history illegal, or else the proof's last one. */
 function lastOfProof() {
   const { focus, service } = mainRun;
-  return focus.operations.includes(service.guilty) ? service.guilty : focus.operations.at(-1);
+  return focus.operations.includes(service.guilty) ? service.guilty : lastOf(focus.operations);
 }

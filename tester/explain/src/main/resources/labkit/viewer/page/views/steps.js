@@ -69,8 +69,14 @@ export function drawSteps() {
   reveal(button, list);
 }
 
+/**
+ * @param {Step} step
+ * @param {number} i
+ * @param {number} current
+ * @param {number} failed
+ */
 function stepItem(step, i, current, failed) {
-  const startsScene = step.scene?.first === i;
+  const scene = step.scene?.first === i ? step.scene : undefined;
   const look = classes(i > current && 'later', i === failed && 'failed');
   const attributes = {
     class: look,
@@ -80,10 +86,8 @@ function stepItem(step, i, current, failed) {
   };
   return html(
     'li',
-    { class: classes((startsScene || step.isAnswer) && 'scene') },
-    startsScene &&
-      step.scene.caption !== '' &&
-      html('p', { title: step.scene.caption }, oneLine(step.scene.caption)),
+    { class: classes((scene || step.isAnswer) && 'scene') },
+    scene && scene.caption !== '' && html('p', { title: scene.caption }, oneLine(scene.caption)),
     html(
       'button',
       attributes,

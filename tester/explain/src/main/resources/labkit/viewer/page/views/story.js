@@ -1,6 +1,8 @@
 // An operation's story: each attempt, its reply, and what became of its log entry.
 
 import { classes, closestData, element, html, patch } from '../lib/dom.js';
+import { lastOf } from '../lib/lists.js';
+import { required } from '../lib/required.js';
 import { at, beginning, oneLine } from '../lib/text.js';
 import { groupsAt, isAppended, termColor } from '../data/moment.js';
 import { operationTitle } from '../data/names.js';
@@ -13,26 +15,41 @@ import { clearSelection, followedFinding, openStory, storyMicros } from '../stat
 
 const MAX_UNFOLDED_ATTEMPTS = 6;
 
-/** The story that the card tells, and up to what time. */
+/** Only while a story is open. */
+const storyOperation = () => mainRun.operations[required(followed)];
+
+/**
+ * The story that the card tells, and up to what time.
+ *
+ * @type {{operation: Operation | null, micros: number}}
+ */
 let told = { operation: null, micros: 0 };
 
+/**
+ * @param {Entry} entry
+ * @param {number} micros
+ */
 const isSettled = ({ settledMicros }, micros) => settledMicros >= 0 && settledMicros <= micros;
 
 export function drawStory() {
   const micros = storyMicros();
-  const isNew = told.operation !== mainRun.operations[followed];
+  const isNew = told.operation !== storyOperation();
   if (!isNew && told.micros === micros) return;
-  told = { operation: mainRun.operations[followed], micros };
-  element('story-title').textContent = operationTitle(followed, micros);
+  told = { operation: storyOperation(), micros };
+  element('story-title').textContent = operationTitle(required(followed), micros);
   element('story').classList.toggle('wrong', followedFinding() !== undefined);
   patch(element('story-body'), storyParts(micros));
   if (isNew) element('story-body').scrollTop = 0;
 }
 
-/** The open story as it stands at some time. */
+/**
+ * The open story as it stands at some time.
+ *
+ * @param {number} micros
+ */
 export function storyParts(micros) {
   const finding = followedFinding(micros);
-  const { alias, request } = mainRun.operations[followed];
+  const { alias, request } = storyOperation();
   const attempts = followedAttempts.filter(({ atMicros }) => atMicros <= micros);
   const traced = new Set(followedAttempts.flatMap(({ entries }) => entries));
   const others = followedEntries.filter((it) => !traced.has(it) && it.seenMicros <= micros);
@@ -46,12 +63,17 @@ export function storyParts(micros) {
     finding && findingBox(finding),
     rows.length > 0 && html('ol', { class: 'attempts' }, rows),
     html('p', { class: 'note' }, storyNote(rows.length, micros)),
-    alias && html('p', { class: 'note' }, `In your code, its request is ${oneLine(request)}.`),
+    alias &&
+      html('p', { class: 'note' }, `In your code, its request is ${oneLine(request ?? '')}.`),
   ];
 }
 
+/**
+ * @param {number} rowCount
+ * @param {number} micros
+ */
 function storyNote(rowCount, micros) {
-  if (mainRun.operations[followed].fromMicros > micros) return 'It has not been called yet.';
+  if (storyOperation().fromMicros > micros) return 'It has not been called yet.';
   if (rowCount === 0) return 'No request of this operation is recorded.';
   if (!hasLogs()) return '';
   return hasService()
@@ -59,9 +81,10 @@ function storyNote(rowCount, micros) {
     : 'Its log entries are unknown, because the kit cannot find the requests in the log.';
 }
 
-/** @param {Finding} finding */
+/** @param {ServiceData.WrongResult} finding */
 function findingBox({ sentences, restore }) {
   const [first, ...rest] = sentences.map(oneLine);
+  /** @param {string} sentence */
   const isInHeader = (sentence) =>
     mainRun.cluster.problem?.evidence.some((line) => oneLine(line).endsWith(sentence));
   return html(
@@ -78,7 +101,12 @@ function findingBox({ sentences, restore }) {
   );
 }
 
-/** A long search for the leader folds into one row, so that it cannot push the rest out of view. */
+/**
+ * A long search for the leader folds into one row, so that it cannot push the rest out of view.
+ *
+ * @param {Attempt[]} attempts
+ * @param {number} micros
+ */
 function attemptRows(attempts, micros) {
   const rows = [];
   for (let first = 0; first < attempts.length;) {
@@ -91,7 +119,7 @@ function attemptRows(attempts, micros) {
       rows.push(...unfolded);
       continue;
     }
-    const title = `Attempts ${stretch[0].number}–${stretch.at(-1).number}`;
+    const title = `Attempts ${stretch[0].number}–${lastOf(stretch).number}`;
     const summary = html('summary', {}, html('b', {}, title), ', each followed by a retry');
     const list = html('ol', { class: 'attempts' }, unfolded);
     rows.push(html('li', {}, html('details', {}, summary, list)));
@@ -99,10 +127,15 @@ function attemptRows(attempts, micros) {
   return rows;
 }
 
+/**
+ * @param {Attempt} attempt
+ * @param {number} micros
+ */
 function attemptRow(attempt, micros) {
   const { message, server, number, atMicros, isSubmit, isWrong, isMatched } = attempt;
+  const isDelivered = attempt.deliveredMicros !== undefined && attempt.deliveredMicros <= micros;
   const entries = attempt.entries.filter(
-    (it) => attempt.deliveredMicros <= micros && isAppended(it, { micros, event: Infinity }),
+    (it) => isDelivered && isAppended(it, { micros, event: Infinity }),
   );
   const isMarked = isWrong && followedFinding(micros) !== undefined;
   const title = isSubmit ? 'Call' : number === undefined ? 'Late copy' : 'Attempt ' + number;
@@ -124,9 +157,13 @@ function attemptRow(attempt, micros) {
   );
 }
 
+/**
+ * @param {Attempt} attempt
+ * @param {number} micros
+ */
 function attemptOutcome({ message, isSubmit, isCopy }, micros) {
   if (isSubmit) {
-    const { answer, toMicros = Infinity } = mainRun.operations[followed];
+    const { answer, toMicros = Infinity } = storyOperation();
     const hasReturned = toMicros !== Infinity && toMicros <= micros;
     return hasReturned ? 'returned ' + beginning(answer, 120) : 'waiting';
   }
@@ -138,7 +175,13 @@ function attemptOutcome({ message, isSubmit, isCopy }, micros) {
   return hasArrived ? 'replied ' + outcome : outcome;
 }
 
-/** What became of an entry: its index, whether it was committed, and what executing it returns. */
+/**
+ * What became of an entry: its index, whether it was committed, and what executing it returns.
+ *
+ * @param {Entry} entry
+ * @param {number} micros
+ * @param {number} [holder]
+ */
 function entryLine(entry, micros, holder = undefined, doubt = '') {
   const { index, term, result, newVersion, key, settledMicros, seenMicros } = entry;
   let fate = micros === Infinity ? 'never committed in this run' : 'not committed yet';
@@ -179,7 +222,12 @@ function entryLine(entry, micros, holder = undefined, doubt = '') {
   );
 }
 
-/** Whether some server still has the entry at the cursor, in a story that is told up to there. */
+/**
+ * Whether some server still has the entry at the cursor, in a story that is told up to there.
+ *
+ * @param {Entry} entry
+ * @param {number} micros
+ */
 const isStillHeld = (entry, micros) =>
   micros !== Infinity &&
   groupsAt(cursor).some(({ number, servers }) => number === entry.group && isHeld(entry, servers));
@@ -187,7 +235,9 @@ const isStillHeld = (entry, micros) =>
 export function startStories() {
   element('stage').addEventListener('click', ({ target }) => {
     const data = closestData(target, '[data-operation], [data-micros]');
-    const entry = data.entry && { position: Number(data.entry), server: Number(data.holder ?? -1) };
+    const entry = data.entry
+      ? { position: Number(data.entry), server: Number(data.holder ?? -1) }
+      : undefined;
     if (data.operation !== undefined) openStory(Number(data.operation), entry);
     if (data.micros !== undefined) jumpTo(Number(data.micros));
   });

@@ -2,6 +2,7 @@
 
 import { classes, element, html, patch, setAria } from '../../lib/dom.js';
 import { placesOf } from '../../lib/lists.js';
+import { required } from '../../lib/required.js';
 import { beginning, oneLine } from '../../lib/text.js';
 import {
   SEARCHED_RPCS,
@@ -31,27 +32,36 @@ const LISTED_MESSAGES = 16;
 /** The latest calls on the failure's key that were refused or in doubt, yet may have taken effect. */
 function doubtfulCalls() {
   const { operations, focus } = mainRun;
+  /** @param {Operation} operation */
   const isDoubtful = ({ key, result }) =>
     key !== '' && key === focus.key && ['REFUSED', 'MAYBE'].includes(result);
   return placesOf(operations, isDoubtful)
     .map((i) => callAt(i, cursor))
-    .filter((call) => call && !call.isPending)
+    .filter((call) => call !== null)
+    .filter((call) => !call.isPending)
     .slice(-2);
 }
 
-/** The calls to list: those that the failure is about, and then each client's latest. */
+/**
+ * The calls to list: those that the failure is about, and then each client's latest.
+ *
+ * @param {Client[]} clients
+ */
 export function listedCalls(clients) {
   const { focus, service } = mainRun;
   const guilty = findingOf(service.guilty) || isAtProblem() ? [service.guilty] : [];
   const proof = problemAt(cursor) ? focus.operations.slice(0, LISTED_CALLS) : [];
-  const hasReturned = mainRun.operations[service.guilty]?.toMicros <= cursor.micros;
-  const hangs = mainRun.operations[service.guilty]?.toMicros === undefined && problemAt(cursor);
+  const returnedMicros = mainRun.operations[service.guilty]?.toMicros ?? Infinity;
+  const hasReturned = returnedMicros <= cursor.micros;
+  const hangs = returnedMicros === Infinity && problemAt(cursor);
   const indexes = [...proof, ...(hasReturned || hangs ? guilty : [])].filter((i) => i >= 0);
-  const blamed = indexes.map((i) => callAt(i, cursor)).filter(Boolean);
+  const blamed = indexes.map((i) => callAt(i, cursor)).filter((call) => call !== null);
   const doubtful = blamed.length > 0 && isAtProblem() ? doubtfulCalls() : [];
   const marked = blamed.map((call) => ({ ...call, isBlamed: true }));
   const related = new Map([...doubtful, ...marked].map((call) => [call.index, call]));
-  const latest = clients.map(({ call }) => call).filter((call) => call && !related.has(call.index));
+  const latest = clients
+    .flatMap(({ call }) => call ?? [])
+    .filter((call) => !related.has(call.index));
   if (latest.length > 5) latest.sort((a, b) => Number(b.isPending) - Number(a.isPending));
   const first = [...related.values()].sort((a, b) => a.index - b.index);
   return [...first, ...latest].slice(0, LISTED_CALLS);
@@ -61,15 +71,16 @@ export function listedCalls(clients) {
  * Fills a list with as many whole rows as fit, unless the user has asked for all of them. Its
  * section's "more" button counts the others.
  *
- * @param ranked the rows, most important first
- * @param order the same rows in the order in which they are shown
+ * @param {HTMLElement} list
+ * @param {HTMLElement[]} ranked the rows, most important first
+ * @param {HTMLElement[]} [order] the same rows in the order in which they are shown
  */
 function fillList(list, ranked, order = ranked) {
-  const more = list.parentElement.querySelector('.more');
+  const more = /** @type {HTMLElement} */ (list.parentElement?.querySelector('.more'));
   const showsAll = more.getAttribute('aria-expanded') === 'true';
   const positions = ranked.map((row) => order.indexOf(row));
   patch(list, order);
-  const rows = positions.map((position) => list.children[position]);
+  const rows = positions.map((position) => /** @type {HTMLElement} */ (list.children[position]));
   const heights = rows.map((row) => row.getBoundingClientRect().height);
   let room = list.getBoundingClientRect().height + 1;
   const extra = rows.filter((_, i) => {
@@ -81,14 +92,21 @@ function fillList(list, ranked, order = ranked) {
   more.textContent = showsAll ? 'Show fewer' : `+${extra.length} more`;
 }
 
-export function toggleMore({ currentTarget: button }) {
+/** @param {Event} event */
+export function toggleMore(event) {
+  const button = /** @type {Element} */ (event.currentTarget);
   setAria(button, 'expanded', button.getAttribute('aria-expanded') !== 'true');
   redraw();
 }
 
+/**
+ * @param {string} request
+ * @param {string} reply
+ */
 const exchange = (request, reply) =>
   html('span', {}, html('bdi', {}, request), ' ', html('em', {}, '→ ', reply));
 
+/** @param {Call[]} calls */
 export function drawCalls(calls) {
   const rows = calls.map((call) =>
     html(
@@ -131,9 +149,12 @@ function latestMessages() {
 /**
  * The RPCs that explain the problem, most telling first: those that led to it, and then the latest
  * of each sort that the servers involved exchanged with each peer. Retries add nothing.
+ *
+ * @param {number[]} blamed
  */
 function evidenceMessages(blamed) {
   const { parties, from, to, kind, agreed, answeredMicros } = mainRun.messages;
+  /** @param {number} i */
   const isAnswered = (i) => answeredMicros[i] >= 0 && answeredMicros[i] <= cursor.micros;
   const sorts = new Map();
   for (const i of [...blamed, ...latestMessages().filter(involvesSuspect)]) {
@@ -142,6 +163,7 @@ function evidenceMessages(blamed) {
     if (!sorts.has(sort)) sorts.set(sort, i);
   }
   // Other clients' requests would push out the messages between the servers.
+  /** @param {number} i */
   const isFromServer = (i) => parties[from[i]].kind === 'SERVER' || !hasLogs();
   const others = [...sorts.values()].sort(
     (a, b) => Number(isFromServer(b)) - Number(isFromServer(a)),
@@ -149,17 +171,26 @@ function evidenceMessages(blamed) {
   return [...new Set([...blamed, ...others])];
 }
 
+/** @param {number} index */
 function involvesSuspect(index) {
   const { parties, from, to } = mainRun.messages;
-  const { servers } = mainRun.cluster.problem;
+  const { servers } = required(mainRun.cluster.problem);
+  /** @param {Party} party */
   const isSuspect = ({ kind, number }) => kind === 'SERVER' && servers.includes(number);
   return servers.length === 0 || isSuspect(parties[from[index]]) || isSuspect(parties[to[index]]);
 }
 
-/** Gathers the copies of a broadcast that had the same outcome, so that they share a row. */
+/**
+ * Gathers the copies of a broadcast that had the same outcome, so that they share a row.
+ *
+ * @param {number[]} indexes
+ * @param {number[]} blamed
+ */
 function broadcasts(indexes, blamed) {
   const { from, to, what, operation } = mainRun.messages;
+  /** @type {number[][]} */
   const rows = [];
+  /** @param {number} i */
   const content = (i) =>
     operation[i] === followed ? i : [from[i], what[i], outcomeSoFar(i), blamed.includes(i)].join();
   for (const i of indexes) {
@@ -172,6 +203,10 @@ function broadcasts(indexes, blamed) {
   return rows;
 }
 
+/**
+ * @param {number[]} copies
+ * @param {boolean} isBlamed
+ */
 function messageRow(copies, isBlamed) {
   const { parties, from, to, what, sentMicros, operation } = mainRun.messages;
   const [i] = copies;
@@ -202,7 +237,7 @@ export function drawMessageList() {
     : latestMessages().map((i) => [i]);
   const ranked = all.slice(0, LISTED_MESSAGES);
   const rows = new Map(ranked.map((it) => [it, messageRow(it, blamed.includes(it[0]))]));
-  const byTime = ranked.toSorted((a, b) => b[0] - a[0]).map((it) => rows.get(it));
+  const byTime = ranked.toSorted((a, b) => b[0] - a[0]).map((it) => required(rows.get(it)));
   element('messages-title').textContent = isAtProblem() ? 'Related messages' : 'Latest messages';
   element('messages-note').hidden = blamed.length === 0;
   if (ranked.length > 0) fillList(element('message-list'), [...rows.values()], byTime);

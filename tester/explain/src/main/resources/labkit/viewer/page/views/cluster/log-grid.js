@@ -14,6 +14,9 @@ import { isAtProblem, suspectServers } from '../../state/progress.js';
 import { followedFinding, followedIndexes } from '../../state/story.js';
 import { valueCell, valueHeader, valueKey } from './replica-values.js';
 
+/** @typedef {{group: Group} & ReturnType<typeof highlightedIndexes>} Table */
+/** @typedef {{isWrong: boolean | undefined, isWide: boolean, characters: number}} CellLook */
+
 const NAME_WIDTH = 92;
 const MIN_CELL_WIDTH = 54;
 const COMMAND_WIDTH = 92;
@@ -28,7 +31,10 @@ const EXPANDED_COLUMNS = 200;
 
 let areLogsExpanded = false;
 
-/** @param height how many pixels the tables may take before they scroll */
+/**
+ * @param {Group[]} allGroups
+ * @param {number} height how many pixels the tables may take before they scroll
+ */
 export function drawLogs(allGroups, height) {
   const suspects = suspectServers();
   const grid = element('log-grid');
@@ -36,10 +42,12 @@ export function drawLogs(allGroups, height) {
   const key = valueKey();
   const available =
     grid.clientWidth / scale - NAME_WIDTH - 8 - (key === undefined ? 0 : VALUE_WIDTH);
+  /** @param {Group} group */
   const isInvolved = ({ servers }) => servers.some((it) => suspects.includes(it.number));
   const groups = allGroups
     .filter(({ servers }) => servers.some(({ hasLog }) => hasLog))
     .map((group) => ({ group, ...highlightedIndexes(group, isInvolved(group)) }));
+  /** @param {Table} table */
   const rank = ({ group, highlighted }) =>
     Number(isInvolved(group)) + Number(highlighted.length > 0);
   groups.sort((a, b) => rank(b) - rank(a));
@@ -71,6 +79,7 @@ export function drawLogs(allGroups, height) {
   grid.style.setProperty('--row-height', `${rowHeight * scale}px`);
   grid.classList.toggle('low', isLow);
   grid.classList.toggle('narrow', cellWidth < 80);
+  /** @param {boolean} isWide */
   const charactersIn = (isWide) =>
     Math.floor(((isWide ? wideWidth : cellWidth) - (isLow || hasService() ? 30 : 12)) / 6.7);
   patch(
@@ -86,7 +95,12 @@ export function drawLogs(allGroups, height) {
   element('expand-logs').hidden = !isCollapsed && !areLogsExpanded;
 }
 
-/** The indexes that get their own column, and which of them are involved in the failure or show entries. */
+/**
+ * The indexes that get their own column, and which of them are involved in the failure or show entries.
+ *
+ * @param {Group} group
+ * @param {boolean} isInvolved
+ */
 function highlightedIndexes({ number, servers }, isInvolved) {
   const finding = followedFinding(cursor.micros);
   const wrong = finding?.indexes ?? (isInvolved ? (problemAt(cursor)?.indexes ?? []) : []);
@@ -95,7 +109,11 @@ function highlightedIndexes({ number, servers }, isInvolved) {
   return { wrong, highlighted, wide: highlighted.filter((index) => index > covered) };
 }
 
-/** How many columns it takes to give each highlighted index its own. */
+/**
+ * How many columns it takes to give each highlighted index its own.
+ *
+ * @param {Table} table
+ */
 function columnsNeeded({ group, highlighted }) {
   const end = Math.max(0, ...group.servers.map(({ last }) => last), ...highlighted);
   return new Set([0, end, ...highlighted.flatMap((index) => [index - 1, index])]).size - 1;
@@ -117,10 +135,18 @@ export function toggleExpandedLogs() {
   if (!revealMainColumn()) element('log-grid').scrollLeft = element('log-grid').scrollWidth;
 }
 
+/**
+ * @param {Table & {columns: Indexes[]}} table
+ * @param {number[]} suspects
+ * @param {string | undefined} key
+ * @param {(isWide: boolean) => number} charactersIn
+ */
 function logTable({ group, columns, highlighted, wrong, wide }, suspects, key, charactersIn) {
   const isSharded = mainRun.groups.length > 0;
   const { areLogsReadable } = mainRun.cluster;
+  /** @param {Indexes} column */
   const isHighlighted = ({ first, last }) => first === last && highlighted.includes(first);
+  /** @param {Indexes} column */
   const isBlamed = ({ first, last }) => first === last && wrong.includes(first);
   const padded = [...columns];
   while (areLogsReadable && padded.length < MIN_COLUMNS) {
@@ -147,6 +173,7 @@ function logTable({ group, columns, highlighted, wrong, wide }, suspects, key, c
   const rows = group.servers.map((server) => {
     const isSuspect = suspects.includes(server.number);
     // Of several indexes, a server is blamed only for those that it has.
+    /** @param {Cell} cell */
     const isWrong = ({ column, kind }) =>
       isSuspect && column && isBlamed(column) && (kind !== 'none' || wrong.length === 1);
     const cells = logCells(server, padded).map((cell) => {
@@ -203,6 +230,11 @@ function logTable({ group, columns, highlighted, wrong, wide }, suspects, key, c
   );
 }
 
+/**
+ * @param {Server} server
+ * @param {Cell} cell
+ * @param {CellLook} look
+ */
 function logCell(server, cell, look) {
   const { kind, span, last } = cell;
   const { isWrong } = look;
@@ -232,6 +264,11 @@ function logCell(server, cell, look) {
   return entryCell(server, cell, look);
 }
 
+/**
+ * @param {Server} server
+ * @param {EntriesCell} cell
+ * @param {CellLook} look
+ */
 function entryCell(server, cell, { isWrong, isWide, characters }) {
   const { first, last, terms, isCommitted, column } = cell;
   const { commit } = server;
@@ -244,7 +281,7 @@ function entryCell(server, cell, { isWrong, isWide, characters }) {
   if (isPartlyCommitted) detail = `≤${commit}✓`;
   let brief = first === last ? abbreviated(detail, characters) : detail;
   if (requests[0]?.key && characters < 8) brief = requests[0].version ? 'Put' : 'Get';
-  const isEarly = isWrong && isCommitted && isAtProblem() && mainRun.cluster.problem.isEarlyCommit;
+  const isEarly = isWrong && isCommitted && isAtProblem() && mainRun.cluster.problem?.isEarlyCommit;
   const isFollowed = requests.some(({ operation }) => operation === followed);
   const request = requests.find(({ operation }) => operation === followed) ?? requests[0];
   const outcome = isEarly
@@ -293,7 +330,9 @@ function entryCell(server, cell, { isWrong, isWide, characters }) {
 /**
  * A Put's version, and what a committed request returns: "v8 → ErrVersion", or "→ v9" for a Get.
  *
- * @param {ServiceEntry} request
+ * @param {Entry} request
+ * @param {boolean} isCommitted
+ * @param {number} characters
  */
 export function outcomeText(
   { key, version, result, readVersion: read, newVersion },

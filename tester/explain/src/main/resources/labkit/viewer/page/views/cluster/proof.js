@@ -12,7 +12,7 @@ export function isProofShown() {
   const { focus, service, servers, endMicros } = mainRun;
   return (
     servers.length === 0 ||
-    focus.operations.includes(followed) ||
+    focus.operations.includes(followed ?? -1) ||
     (service.guilty >= 0 && isAtProblem()) ||
     cursor.micros >= endMicros
   );
@@ -21,17 +21,26 @@ export function isProofShown() {
 /** Only the order of calls and returns matters to the proof, so they are evenly spaced. */
 export function drawProof() {
   const { focus, service, operations, servers } = mainRun;
+  /** @param {number} i */
   const ends = (i) => [operations[i].fromEvent, operations[i].toEvent];
   const order = focus.operations
     .flatMap(ends)
     .filter((event) => event >= 0)
     .sort((a, b) => a - b);
+  /** @param {number} event */
   const percent = (event) =>
     event < 0 ? 100 : (100 * (order.indexOf(event) + 1)) / (order.length + 1);
+  /** @param {number} micros */
   const time = (micros) => at(micros, 1000);
   const rows = focus.operations.map((i) => {
     const { fromMicros, toMicros, result } = operations[i];
     const [left, right] = ends(i).map(percent);
+    /**
+     * @param {number} x
+     * @param {number} dx
+     * @param {string} anchor
+     * @param {string} content
+     */
     const text = (x, dx, anchor, content) =>
       shape('text', { x: x + '%', dx, y: '50%', 'text-anchor': anchor }, content);
     const parts = [

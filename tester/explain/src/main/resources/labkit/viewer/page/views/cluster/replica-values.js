@@ -7,18 +7,22 @@ import { mainRun } from '../../data/run.js';
 import { hasService, lastWriteAt, writtenKeys } from '../../data/service.js';
 import { shown } from '../../state/filters.js';
 import { redraw } from '../../state/frames.js';
-import { cursor, followed } from '../../state/place.js';
+import { cursor, followedOperation } from '../../state/place.js';
 import { isAtProblem } from '../../state/progress.js';
 import { followedFinding } from '../../state/story.js';
 
-/** The key that the user has picked; null until they pick one. */
+/**
+ * The key that the user has picked; null until they pick one.
+ *
+ * @type {string | null}
+ */
 let pickedKey = null;
 
 const MAX_LISTED_KEYS = 200;
 
 export function fillKeyPicker() {
   const keys = withoutEmpty(writtenKeys()).sort();
-  if (!keys.includes(pickedKey)) pickedKey = null;
+  if (pickedKey !== null && !keys.includes(pickedKey)) pickedKey = null;
   const picker = element('value-key');
   picker.replaceChildren(
     new Option('auto', ''),
@@ -38,10 +42,11 @@ export function valueKey() {
   if (!hasService() || groups.length > 0) return undefined;
   const end = firstAtLeast(operations.length, (i) => operations[i].fromMicros, cursor.micros + 1);
   return (
-    pickedKey ?? operations[followed]?.key ?? (shown.key || operations[Math.max(0, end - 1)].key)
+    pickedKey ?? followedOperation()?.key ?? (shown.key || operations[Math.max(0, end - 1)].key)
   );
 }
 
+/** @param {string} key */
 export const valueHeader = (key) =>
   html(
     'th',
@@ -53,19 +58,28 @@ export const valueHeader = (key) =>
     `${key === '' ? 'count' : `"${beginning(key, 8)}"`} (inferred)`,
   );
 
-/** A replica's value as [summary, detail]. */
+/**
+ * A replica's value as [summary, detail].
+ *
+ * @param {Server} server
+ * @param {string} key
+ */
 function valueTexts(server, key) {
   if (server.role === 'DOWN') return ['–', ''];
   const write = lastWriteAt(server, key);
   if (write === undefined) return ['unknown', ''];
   if (key === '') return [String(write?.newVersion ?? 0), ''];
-  return write ? ['version ' + write.newVersion, oneLine(write.value)] : ['no such key', ''];
+  return write ? ['version ' + write.newVersion, oneLine(write.value ?? '')] : ['no such key', ''];
 }
 
+/**
+ * @param {Server} server
+ * @param {string} key
+ */
 export function valueCell(server, key) {
   const [summary, detail] = valueTexts(server, key);
   const finding = followedFinding(cursor.micros);
-  const { key: itsKey, toMicros } = mainRun.operations[followed] ?? {};
+  const { key: itsKey, toMicros } = followedOperation() ?? {};
   // The mark belongs to the moment of the reply, after which the value moves on.
   const isThen = isAtProblem() || cursor.micros === toMicros;
   const isWrong = finding?.server === server.number && key !== '' && itsKey === key && isThen;

@@ -15,9 +15,16 @@ const SHARD_SIZE = 22;
  * Returns {places, boxes}: a center and radius for each party by name, and a box for each group.
  * Clients go below the ring if the picture is tall. Otherwise they go on the left, below Lab 5's
  * configuration store.
+ *
+ * @param {Group[]} groups
+ * @param {Client[]} clients
+ * @param {number} width
+ * @param {number} height
  */
 export function layOutRing(groups, clients, width, height) {
+  /** @type {Circles} */
   const places = new Map();
+  /** @type {Map<number, Rectangle>} */
   const boxes = new Map();
   const isSharded = mainRun.groups.length > 0;
   const store = isSharded
@@ -47,20 +54,39 @@ export function layOutRing(groups, clients, width, height) {
   return { places, boxes };
 }
 
+/** @param {Rectangle} box */
 export const shardSize = (box) => clamp((box.width - 10) / 12 - 2, 16, SHARD_SIZE);
+
+/** @param {Rectangle} box */
 export const shardsPerRow = (box) =>
   Math.max(1, Math.floor((box.width - 9.9) / (shardSize(box) + 2)));
+
+/** @param {Rectangle} box */
 export const shardRows = (box) => Math.ceil(mainRun.shards.length / shardsPerRow(box));
 
-/** The number of columns that gives each group the most usable box. */
+/**
+ * The number of columns that gives each group the most usable box.
+ *
+ * @param {number} count
+ * @param {number} width
+ * @param {number} height
+ */
 function bestColumns(count, width, height) {
+  /** @param {number} columns */
   const size = (columns) => Math.min(width / columns / 1.15, height / Math.ceil(count / columns));
   let best = 1;
   for (let columns = 2; columns <= count; columns++) if (size(columns) > size(best)) best = columns;
   return best;
 }
 
-/** Returns the width that the clients take. If they do not all fit, the most recent callers do. */
+/**
+ * Returns the width that the clients take. If they do not all fit, the most recent callers do.
+ *
+ * @param {Client[]} clients
+ * @param {Circles} places
+ * @param {number} top
+ * @param {number} height
+ */
 function placeClients(clients, places, top, height) {
   const perColumn = Math.max(1, Math.floor((height - top) / (CLIENT_HEIGHT + 5)));
   const recent = clients
@@ -78,7 +104,14 @@ function placeClients(clients, places, top, height) {
   return columns === 0 ? 0 : columns * (CLIENT_WIDTH + 6) + 14;
 }
 
-/** Returns the height that is left above the clients. */
+/**
+ * Returns the height that is left above the clients.
+ *
+ * @param {Client[]} clients
+ * @param {Circles} places
+ * @param {number} width
+ * @param {number} height
+ */
 function placeClientsBelow(clients, places, width, height) {
   const gap = Math.min(110, width / clients.length);
   clients.forEach(({ name }, i) => {
@@ -88,11 +121,18 @@ function placeClientsBelow(clients, places, width, height) {
   return height - 3 * CLIENT_HEIGHT;
 }
 
-/** Spreads servers clockwise from the top over an ellipse that fills the box. */
+/**
+ * Spreads servers clockwise from the top over an ellipse that fills the box.
+ *
+ * @param {Server[]} servers
+ * @param {Rectangle} box
+ * @param {Circles} places
+ */
 function placeServers(servers, box, places) {
   const count = servers.length;
   const angles = servers.map((_, i) => (2 * Math.PI * i) / count - (count === 2 ? Math.PI / 2 : 0));
   const [xs, ys] = [angles.map(Math.sin), angles.map((angle) => -Math.cos(angle))];
+  /** @param {number[]} values */
   const extent = (values) => Math.max(0.01, Math.max(...values) - Math.min(...values));
   const side = Math.min(box.width, box.height * (count <= 3 ? 1.25 : 1.1));
   // Servers take a larger share of a small box, to keep their text readable.

@@ -12,6 +12,7 @@ import { callText, problemMessages } from '../../state/progress.js';
 import { CLIENT_HEIGHT, CLIENT_WIDTH } from './ring-layout.js';
 import { freeSpot, placedAt } from './ring-routes.js';
 
+/** @type {Partial<Record<RaftMessage.Kind, string>>} */
 const MESSAGE_LETTERS = {
   REQUEST_VOTE: 'V',
   PRE_VOTE: 'P',
@@ -19,16 +20,28 @@ const MESSAGE_LETTERS = {
   INSTALL_SNAPSHOT: 'S',
 };
 
+/**
+ * @param {Server} server
+ * @param {Circle} place
+ * @param {number[]} suspects
+ */
 export function serverShape(server, place, suspects) {
   const { number, name, role, term, isPaused } = server;
   const { r } = place;
   const isSuspect = suspects.includes(number);
   const isSelected = selectedServers.has(number);
   const isStore = !server.hasLog && mainRun.groups.length > 0 && role !== 'DOWN';
+  /**
+   * @param {number} y
+   * @param {number} size
+   * @param {string} look
+   * @param {string} content
+   */
   const text = (y, size, look, content) =>
     shape('text', { y, 'font-size': size, class: look }, content);
   const label = isStore ? 'config' : roleName(server);
   const hasTerm = term > 0;
+  /** @type {Child[]} */
   let texts = [text(0, r * 0.6, 'name', name)];
   if (r >= 29) {
     texts = [
@@ -49,6 +62,11 @@ export function serverShape(server, place, suspects) {
       text(r * 0.32, r * Math.min(0.4, 2.5 / brief.length), 'role', brief),
     ];
   }
+  /**
+   * @param {number} turn
+   * @param {string} look
+   * @param {string} sign
+   */
   const badge = (turn, look, sign) => {
     // Badges face away from the ring's center, where the messages are.
     const angle = (place.angle ?? 0) + turn * 0.75;
@@ -95,6 +113,10 @@ export function serverShape(server, place, suspects) {
 /** Such a shape gets its accessible name from its title. */
 const MENU_BUTTON = { role: 'button', tabindex: 0, 'aria-haspopup': 'dialog' };
 
+/**
+ * @param {Client} client
+ * @param {Circle} place
+ */
 export function clientShape({ number, name, call }, place) {
   const [width, height] = [CLIENT_WIDTH, CLIENT_HEIGHT];
   return shape(
@@ -112,9 +134,15 @@ export function clientShape({ number, name, call }, place) {
   );
 }
 
+/** @type {Record<number, [string, string]>} */
 const REPLY_SIGNS = { 0: ['✗', 'refusal'], 1: ['✓', 'success'] };
 
-/** The symbol of a request or a reply, with its meaning. */
+/**
+ * The symbol of a request or a reply, with its meaning.
+ *
+ * @param {MovingFlight} flight
+ * @returns {[string, string]}
+ */
 export function flightSign({ index, isReply }) {
   const { kinds, kind, agreed } = mainRun.messages;
   if (isReply) return REPLY_SIGNS[agreed[index]] ?? ['↩', 'reply'];
@@ -124,10 +152,18 @@ export function flightSign({ index, isReply }) {
   return [letter, beginning(name, 20)];
 }
 
-/** A lost message gets halfway, and then turns into a cross. */
+/**
+ * A lost message gets halfway, and then turns into a cross.
+ *
+ * @param {MovingFlight} flight
+ */
 export const isVanishing = ({ isLost, progress }) => isLost && progress > 0.5;
 
-/** @param taken the circles that are in the way; this adds the message's own */
+/**
+ * @param {MovingFlight} flight
+ * @param {Circles} places
+ * @param {Circle[]} taken the circles that are in the way; this adds the message's own
+ */
 export function flightShape(flight, places, taken) {
   const { index, from, to, progress, isReply, isLost } = flight;
   const [a, b] = [places.get(placeName(from)), places.get(placeName(to))];

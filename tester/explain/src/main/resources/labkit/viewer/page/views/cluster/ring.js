@@ -1,6 +1,7 @@
 // The cluster diagram: servers, who can reach whom, clients, shards, and messages in flight.
 
 import { classes, element, html, patch, shape, short, uiScale } from '../../lib/dom.js';
+import { required } from '../../lib/required.js';
 import { flightsAt, isHeartbeat } from '../../data/flights.js';
 import { canReach, problemAt, shardsAt, termColor } from '../../data/moment.js';
 import { phaseText } from '../../data/names.js';
@@ -13,6 +14,10 @@ import { clientShape, flightShape, flightSign, isVanishing, serverShape } from '
 
 const MAX_FLIGHTS = 40;
 
+/**
+ * @param {Group[]} groups
+ * @param {Client[]} clients
+ */
 export function drawRing(groups, clients) {
   const ring = element('ring');
   const scale = uiScale();
@@ -41,8 +46,8 @@ export function drawRing(groups, clients) {
     groups.map((group) => links(group, places)),
     placed.map((client) => clientLinks(client, places)),
     arrows.map(arrowShape),
-    servers.map((it) => serverShape(it, places.get(it.name), suspects)),
-    placed.map((client) => clientShape(client, places.get(client.name))),
+    servers.map((it) => serverShape(it, required(places.get(it.name)), suspects)),
+    placed.map((client) => clientShape(client, required(places.get(client.name)))),
     flights.map((flight) => flightShape(flight, places, taken)),
   ].map((shapes) => shape('g', {}, shapes));
   patch(ring, layers);
@@ -50,7 +55,13 @@ export function drawRing(groups, clients) {
   drawRingLegend(flights, placed, arrows.length > 0 || suspects.length > 0);
 }
 
-/** Explains the symbols that are in the picture now. */
+/**
+ * Explains the symbols that are in the picture now.
+ *
+ * @param {MovingFlight[]} flights
+ * @param {Client[]} clients
+ * @param {boolean} hasProblem
+ */
 function drawRingLegend(flights, clients, hasProblem) {
   const signs = new Map(flights.map((it) => (isVanishing(it) ? ['✕', 'lost'] : flightSign(it))));
   if (flights.some((it) => it.isLost && !isVanishing(it))) signs.set('pale:', 'will be lost');
@@ -62,6 +73,10 @@ function drawRingLegend(flights, clients, hasProblem) {
   );
 }
 
+/**
+ * @param {Group[]} groups
+ * @param {Shard[]} shards
+ */
 function drawNetworkStatus(groups, shards) {
   const partitions = groups
     .filter(({ sides }) => sides.length > 0)
@@ -78,6 +93,11 @@ function drawNetworkStatus(groups, shards) {
 
 // ---- The background
 
+/**
+ * @param {number} number
+ * @param {Rectangle} box
+ * @param {Shard[]} shards
+ */
 function groupBox(number, box, shards) {
   const size = shardSize(box);
   const perRow = shardsPerRow(box);
@@ -118,12 +138,19 @@ function groupBox(number, box, shards) {
   );
 }
 
-/** Shades each side of a partition. Small sides come last, since a large one may pass under them. */
+/**
+ * Shades each side of a partition. Small sides come last, since a large one may pass under them.
+ *
+ * @param {Group} group
+ * @param {Circles} places
+ */
 function sideShapes({ sides }, places) {
   return sides
     .toSorted((a, b) => b.length - a.length)
     .map((side) => {
-      const points = side.toSorted((a, b) => a - b).map((number) => places.get('S' + number));
+      const points = side
+        .toSorted((a, b) => a - b)
+        .map((number) => required(places.get('S' + number)));
       const d = `M${points.map(({ x, y }) => `${short(x)} ${short(y)}`).join('L')}Z`;
       const width = points[0].r * 2.42;
       return [
@@ -133,9 +160,18 @@ function sideShapes({ sides }, places) {
     });
 }
 
+/**
+ * @param {Circle | undefined} a
+ * @param {Circle | undefined} b
+ * @param {string} look
+ */
 const lineBetween = (a, b, look) =>
   a && b && shape('line', { class: look, x1: a.x, y1: a.y, x2: b.x, y2: b.y });
 
+/**
+ * @param {Group} group
+ * @param {Circles} places
+ */
 const links = (group, places) =>
   group.servers.flatMap((a, i) =>
     group.servers
@@ -144,7 +180,12 @@ const links = (group, places) =>
       .map((b) => lineBetween(places.get(a.name), places.get(b.name), 'link')),
   );
 
-/** Among several servers, a client has links only while it is restricted to some of them. */
+/**
+ * Among several servers, a client has links only while it is restricted to some of them.
+ *
+ * @param {Client} client
+ * @param {Circles} places
+ */
 function clientLinks({ name, reach }, places) {
   const only = mainRun.servers.length === 1 ? [mainRun.servers[0].number] : [];
   return (reach ?? only).map((server) =>

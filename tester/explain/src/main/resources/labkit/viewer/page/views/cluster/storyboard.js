@@ -2,6 +2,7 @@
 // use plain attributes rather than CSS, which slide programs ignore.
 
 import { element, html, patch, reveal, setAria, shape, short } from '../../lib/dom.js';
+import { required } from '../../lib/required.js';
 import { beginning, indexRange, oneLine } from '../../lib/text.js';
 import { cellColor, logCells, logColumns, termsText } from '../../data/log-columns.js';
 import { clientsAt, commandAt, groupsAt, shardsAt, termColor } from '../../data/moment.js';
@@ -14,6 +15,10 @@ import { callText } from '../../state/progress.js';
 import { colors } from '../colors.js';
 import { outcomeText } from './log-grid.js';
 import { placedAt } from './ring-routes.js';
+
+/** @typedef {typeof THUMBNAIL & {isDetailed?: boolean}} FrameSize */
+/** @typedef {{name: string, role?: string, text?: string, cells: FrameCell[]}} FrameRow */
+/** @typedef {{span: number, text: string, color?: string, isFilled?: boolean, detail?: string, outcome?: string}} FrameCell */
 
 const THUMBNAIL = { nameWidth: 34, cellWidth: 27, rowHeight: 17, fontSize: 11, columns: 6 };
 const SLIDE = {
@@ -41,6 +46,7 @@ export const storyScenes = () =>
       i > 0 || caption !== '' || steps[last].atMicros > 500 || scenes.length === 1,
   );
 
+/** @param {Scene} scene */
 const sceneCaption = ({ caption, last }) => oneLine(caption || steps[last].text);
 
 export function drawStoryboard() {
@@ -73,7 +79,13 @@ export function drawStoryboard() {
   }
 }
 
-/** The rows that sum up a moment: shards by group in Lab 5, else the logs, else the clients. */
+/**
+ * The rows that sum up a moment: shards by group in Lab 5, else the logs, else the clients.
+ *
+ * @param {Moment} moment
+ * @param {FrameSize} size
+ * @returns {FrameRow[]}
+ */
 function sceneRows(moment, size) {
   const groups = groupsAt(moment);
   const shards = shardsAt(moment);
@@ -83,9 +95,9 @@ function sceneRows(moment, size) {
   }
   const servers = groups.flatMap((group) => group.servers).filter(({ hasLog }) => hasLog);
   if (servers.length === 0) {
-    return clientsAt(moment)
-      .filter(({ call }) => call)
-      .map(({ name, call }) => ({ name, cells: [], text: beginning(callText(call), 40) }));
+    return clientsAt(moment).flatMap(({ name, call }) =>
+      call ? { name, cells: [], text: beginning(callText(call), 40) } : [],
+    );
   }
   const columns = logColumns(servers, size.columns);
   const rows = servers.map((server) => ({
@@ -97,11 +109,17 @@ function sceneRows(moment, size) {
   return size.isDetailed ? [{ name: '', cells: indexes }, ...rows] : rows;
 }
 
+/**
+ * @param {Server} server
+ * @param {Cell} cell
+ * @returns {FrameCell}
+ */
 function logFrameCell(server, cell) {
-  const { kind, span, first, last, terms, isCommitted } = cell;
+  const { kind, span, first, last } = cell;
   if (kind === 'none') return { span, text: '' };
   if (kind === 'snapshot')
     return { span, color: 'term-0', isFilled: true, text: '≤' + last, detail: 'snapshot' };
+  const { terms, isCommitted } = cell;
   const detail = first === last ? commandAt(server, first, terms[0]) : `×${last - first + 1}`;
   // A committed Put may have been refused.
   const request = first === last && requestsIn(server, first, terms[0])[0];
@@ -110,6 +128,10 @@ function logFrameCell(server, cell) {
   return { span, color: cellColor(cell), isFilled: isCommitted, text, detail, outcome };
 }
 
+/**
+ * @param {Group} group
+ * @param {Shard[]} shards
+ */
 function shardRow({ number, servers }, shards) {
   const cells = shards.map(({ number: shard, serving, frozen }) =>
     [...serving, ...frozen].includes(number)
@@ -128,7 +150,11 @@ function shardRow({ number, servers }, shards) {
   };
 }
 
-/** Folds a row in two, which suits the shape of a thumbnail. */
+/**
+ * Folds a row in two, which suits the shape of a thumbnail.
+ *
+ * @param {FrameRow} row
+ */
 function foldedRow(row) {
   const cells = row.cells.map((cell) => ({ color: 'grid', ...cell, span: 0.8 }));
   const half = Math.ceil(cells.length / 2);
@@ -138,6 +164,14 @@ function foldedRow(row) {
   ];
 }
 
+/**
+ * @param {number} x
+ * @param {number} y
+ * @param {number} size
+ * @param {string} color
+ * @param {string} content
+ * @param {Attributes} [more]
+ */
 const svgText = (x, y, size, color, content, more = {}) =>
   shape(
     'text',
@@ -145,14 +179,19 @@ const svgText = (x, y, size, color, content, more = {}) =>
     content,
   );
 
-/** Draws the end of a scene. A leader has a star, and a crashed server has a cross. */
+/**
+ * Draws the end of a scene. A leader has a star, and a crashed server has a cross.
+ *
+ * @param {Scene} scene
+ * @param {FrameSize} size
+ */
 function scenePicture(scene, size) {
   const { nameWidth, cellWidth, rowHeight, fontSize } = size;
   const rows = sceneRows(momentOfStep(steps[scene.last]), size);
   let width = nameWidth;
   const parts = rows.flatMap(({ name, role, cells, text }, row) => {
     const y = (row + 0.5) * rowHeight;
-    const sign = { LEADER: '★', DOWN: '✕' }[role] ?? '';
+    const sign = { LEADER: '★', DOWN: '✕' }[role ?? ''] ?? '';
     let x = nameWidth + (name.length > 2 ? fontSize : 0);
     const drawn = cells.map((cell) => {
       x += cell.span * cellWidth;
@@ -170,13 +209,19 @@ function scenePicture(scene, size) {
   return { parts, width, height: rows.length * rowHeight };
 }
 
-function frameCell({ span, color, isFilled, text, detail, outcome = '' }, x, y, size) {
+/**
+ * @param {FrameCell} cell
+ * @param {number} x
+ * @param {number} y
+ * @param {FrameSize} size
+ */
+function frameCell({ span, color, isFilled, text, detail = '', outcome = '' }, x, y, size) {
   const { cellWidth, rowHeight, fontSize, isDetailed } = size;
   const gap = isDetailed ? 5 : 2.5;
   const [width, height] = [span * cellWidth - gap, rowHeight - gap];
   const ink = isFilled ? 'on-term' : (color ?? 'faint');
   const centered = { 'text-anchor': 'middle' };
-  const hasDetail = isDetailed && Boolean(detail);
+  const hasDetail = isDetailed && detail !== '';
   const hasOutcome = isDetailed && outcome !== '';
   const middle = hasOutcome ? y - 6 : y;
   const textSize = Math.min(fontSize, (width * 1.45) / Math.max(1, text.length));
@@ -217,7 +262,12 @@ function frameCell({ span, color, isFilled, text, detail, outcome = '' }, x, y, 
 
 // ---- Export
 
-/** Breaks a text into lines of about this many characters. */
+/**
+ * Breaks a text into lines of about this many characters.
+ *
+ * @param {string} text
+ * @param {number} length
+ */
 const wrapped = (text, length) =>
   text.match(new RegExp(`\\S.{0,${length - 1}}(?=\\s|$)|\\S{${length}}`, 'gu')) ?? [];
 
@@ -229,7 +279,16 @@ export function storyboardSvg() {
   }));
   const panelWidth = Math.max(300, ...pictures.map(({ width }) => width)) + margin;
   const width = Math.min(perRow, pictures.length) * panelWidth + margin;
+  /** @type {Child[]} */
   const parts = [];
+  /**
+   * @param {string} text
+   * @param {number} x
+   * @param {number} top
+   * @param {number} room
+   * @param {number} size
+   * @param {Attributes} [more]
+   */
   const paragraph = (text, x, top, room, size, more) => {
     const lines = wrapped(oneLine(text), Math.floor(room / (size * 0.57)));
     lines.forEach((line, i) =>
@@ -237,13 +296,20 @@ export function storyboardSvg() {
     );
     return lines.length * lineHeight;
   };
-  const { question, answer } = mainRun.cluster.script;
+  const { question, answer } = required(mainRun.cluster.script);
+  /**
+   * @param {string} text
+   * @param {number} top
+   * @param {number} size
+   * @param {Attributes} [more]
+   */
   const fullWidth = (text, top, size, more) =>
     paragraph(text, margin, top, width - 2 * margin, size, more);
   const title = question || runName();
   let y = margin + fullWidth(title, margin, 16, { 'font-weight': 600 });
   for (let first = 0; first < pictures.length; first += perRow) {
     const row = pictures.slice(first, first + perRow);
+    /** @param {number} i */
     const left = (i) => margin + i * panelWidth;
     y += margin;
     y += Math.max(

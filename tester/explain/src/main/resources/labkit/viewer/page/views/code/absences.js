@@ -1,7 +1,9 @@
 // The evidence about what did not happen: what could have ended a wait, and why a line did not run.
 
+import { required } from '../../lib/required.js';
 import { at } from '../../lib/text.js';
 import {
+  ABSENT,
   callOfStep,
   isSameExecution,
   lockWaitAt,
@@ -17,26 +19,40 @@ import { lastRunOf, obstaclesTo } from '../../data/last-runs.js';
 import { stayInLoop } from '../../data/lines.js';
 import { hostName, listSection, quotedSite, quotedStep, remarkItem } from './links.js';
 
+/** @param {number} site */
 const isOwnCode = (site) => trace.methods[trace.sites[site].method].file >= 0;
 
+/** @param {number} server */
 const neverRan = (server) =>
   trace.startMicros > 0
     ? `Has not run on ${hostName(server)} since ${at(trace.startMicros)}`
     : `Never ran on ${hostName(server)}`;
 
-/** Where to look for the reason why a site has not run on a step's server, or not lately. */
+/**
+ * Where to look for the reason why a site has not run on a step's server, or not lately.
+ *
+ * @param {number} site
+ * @param {number} step
+ */
 export function placeOfAbsence(site, step) {
   const obstacle = obstaclesTo(site, callOfStep(step).server).find(({ run }) => run.step >= 0);
   return { step: obstacle?.run.step ?? step, absent: site };
 }
 
-/** @param {CodePlace} place */
-export function absenceSection({ step, absent }) {
+/**
+ * @param {number} step
+ * @param {number} absent a site
+ */
+export function absenceSection(step, absent) {
   const { server } = callOfStep(step);
   const last = lastRunOf(absent, server);
   const obstacles = obstaclesTo(absent, server).filter(({ site }) => isOwnCode(site));
   return listSection('code-absence', `Why this line has not run${last ? ' again' : ''}`, [
-    quotedSite(absent, last?.step, last ? `Last ran at ${at(last.micros)}` : neverRan(server)),
+    quotedSite(
+      absent,
+      last?.step ?? ABSENT,
+      last ? `Last ran at ${at(last.micros)}` : neverRan(server),
+    ),
     remarkItem(
       obstacles.length > 0
         ? 'The way to it leads through these lines, which ran but did not get there:'
@@ -67,7 +83,7 @@ export function waitSection({ step }) {
   const isCulprit = trace.starts.some((it) => it.wrong >= 0 && own.includes(it.step));
   if (wait === undefined || isCulprit || lockWaitAt(step)) return false;
   const isBlocked = own.some((it) => trace.waiting.includes(it));
-  const enders = siteOfStep(wait).enders.filter(isOwnCode);
+  const enders = required(siteOfStep(wait).enders).filter(isOwnCode);
   const lines = Map.groupBy(enders, (it) => `${trace.sites[it].method}:${trace.sites[it].line}`);
   const items = [...lines.values()].map(([site]) => enderItem(site, wait, isBlocked));
   if (items.length === 0 && !isBlocked) return false;
@@ -81,24 +97,36 @@ export function waitSection({ step }) {
   );
 }
 
-/** A site that has waited goes on as another step. */
+/**
+ * A site that has waited goes on as another step.
+ *
+ * @param {number} wait
+ */
 const startOf = (wait) =>
-  stepsBeside(wait).find((it) => isSameExecution(it, wait) && siteNumber(it) === siteNumber(wait));
+  required(
+    stepsBeside(wait).find(
+      (it) => isSameExecution(it, wait) && siteNumber(it) === siteNumber(wait),
+    ),
+  );
 
 /**
  * A loop may wait many times for one thing, as with a timeout. Returns undefined if this wait is the
  * only one so far, and otherwise the `first` step in the loop, if that is known.
+ *
+ * @param {number} wait
  */
 function repetitionOf(wait) {
   const stay = stayInLoop(wait);
   if (stay?.first === undefined) return stay;
+  const { first } = stay;
+  /** @param {number} it */
   const isEarlierWait = (it) =>
-    it >= stay.first && it < startOf(wait) && siteNumber(it) === siteNumber(wait);
-  const mayHaveWaited =
-    stepsBeside(wait).some(isEarlierWait) || omittedBetween(stay.first, wait) > 0;
+    it >= first && it < startOf(wait) && siteNumber(it) === siteNumber(wait);
+  const mayHaveWaited = stepsBeside(wait).some(isEarlierWait) || omittedBetween(first, wait) > 0;
   return mayHaveWaited ? stay : undefined;
 }
 
+/** @param {number} wait */
 function waitingSince(wait) {
   const repetition = repetitionOf(wait);
   const latest = at(microsOfStep(startOf(wait)));
@@ -108,11 +136,21 @@ function waitingSince(wait) {
     : `In this loop since ${at(microsOfStep(repetition.first))}, and in its latest wait since ${latest}`;
 }
 
-/** Many steps share a microsecond, so only their order can tell. An omitted step has just its time. */
+/**
+ * Many steps share a microsecond, so only their order can tell. An omitted step has just its time.
+ *
+ * @param {{step: number, micros: number}} run
+ * @param {number} step
+ */
 const ranBefore = (run, step) =>
   run.step >= 0 ? run.step < step : run.micros < microsOfStep(step);
 
-/** How a run before a wait relates to it. "Before this wait began" suggests a lost wakeup. */
+/**
+ * How a run before a wait relates to it. "Before this wait began" suggests a lost wakeup.
+ *
+ * @param {number} wait
+ * @param {{step: number, micros: number}} run
+ */
 function timeBefore(wait, run) {
   const repetition = repetitionOf(wait);
   if (!repetition) return 'before this wait began';
@@ -122,6 +160,11 @@ function timeBefore(wait, run) {
     : 'while the thread was in this loop';
 }
 
+/**
+ * @param {number} site
+ * @param {number} wait
+ * @param {boolean} isBlocked
+ */
 function enderItem(site, wait, isBlocked) {
   const { server } = callOfStep(wait);
   const last = lastRunOf(site, server);
@@ -140,6 +183,6 @@ function enderItem(site, wait, isBlocked) {
   const heading =
     near === undefined
       ? `Last ran at ${at(last.micros)}, after this wait`
-      : `Ran at ${at(trace.steps[near].micros)}, ${near < startOf(wait) ? timeBefore(wait, { step: near }) : 'during this wait'}`;
+      : `Ran at ${at(trace.steps[near].micros)}, ${near < startOf(wait) ? timeBefore(wait, { step: near, micros: microsOfStep(near) }) : 'during this wait'}`;
   return quotedSite(site, near ?? last.step, heading);
 }

@@ -1,6 +1,16 @@
 // The Code view: draws one call, and moves between steps.
 
-import { announce, closestData, element, html, patch, reveal, setAria } from '../../lib/dom.js';
+import {
+  announce,
+  closest,
+  closestData,
+  element,
+  html,
+  patch,
+  reveal,
+  setAria,
+} from '../../lib/dom.js';
+import { required } from '../../lib/required.js';
 import { at, oneLine } from '../../lib/text.js';
 import {
   adjacentLine,
@@ -32,8 +42,13 @@ import { fileAndLine, isAcrossRestart, methodTitle, placeLink, whereAndWhen } fr
 import { fillSharing, saveWithCode } from './sharing.js';
 import { argumentChips, sourceRows, whyNotRun } from './source.js';
 
-/** The place and the execution of the last frame. */
+/**
+ * The place and the execution of the last frame.
+ *
+ * @type {Place | undefined}
+ */
 let drawnPlace;
+/** @type {CodePlace | undefined} */
 let drawnCode;
 
 /** Why a link has led to this execution. An address has only the key. */
@@ -50,7 +65,7 @@ const NOTES = new Map([
 ]);
 
 /** @param {CodePlace} code */
-function notesOn({ step, note, skipped, within }) {
+function notesOn({ step, note = '', skipped = -1, within }) {
   const suspect = trace.starts.find((it) => it.reason === 'SUSPECT' && it.step === step);
   const reason = within === undefined ? NOTES.get(note) : whyNotRun(skipped, within);
   const named = mainRun.operations.find((it) => it.alias && isSubmitOf(step, it));
@@ -61,7 +76,11 @@ function notesOn({ step, note, skipped, within }) {
   ].filter(Boolean);
 }
 
-/** Says so if a step did not run at the page's moment. */
+/**
+ * Says so if a step did not run at the page's moment.
+ *
+ * @param {number} step
+ */
 function timeNote(step) {
   if (!trace.isSameRun) {
     return 'This is a rerun in which waiting threads were woken early, so its times and values differ from the other views.';
@@ -75,12 +94,21 @@ function timeNote(step) {
   return `This line ran ${shortly}${elapsed > 0 ? 'before' : 'after'} ${now}.`;
 }
 
-/** The time on the clock, in the record's own terms. */
+/**
+ * The time on the clock, in the record's own terms.
+ *
+ * @param {number} step
+ */
 const clockAt = (step) => (trace.isSameRun ? cursor.micros : trace.steps[step].micros);
 
+/** @param {number} step */
 const callerOf = (step) => (callOfStep(step).caller >= 0 ? callOfStep(step).caller : undefined);
 
-/** By button, the step that it leads to. Either end of a call leads to its caller. */
+/**
+ * By button, the step that it leads to. Either end of a call leads to its caller.
+ *
+ * @type {Record<string, (step: number) => number | undefined>}
+ */
 const MOVES = {
   'code-back': (step) => adjacentLine(step, -1) ?? callerOf(step),
   'code-forward': (step) => adjacentLine(step, 1) ?? callerOf(step),
@@ -90,15 +118,18 @@ const MOVES = {
   'code-again': (step) => otherExecution(step, 1, clockAt(step)),
 };
 
+/** @param {string} button */
 function moveBy(button) {
   const step = shownExecution()?.step;
-  const target = step === undefined ? undefined : MOVES[button](step);
+  if (step === undefined) return;
+  const target = MOVES[button](step);
   if (target === undefined) return;
   if (callOfStep(target) !== callOfStep(step)) visitCode({ step: target });
   else if (omittedBetween(step, target) === 0) moveWithin(target);
   else moveWithin(target, 'gap');
 }
 
+/** @type {Keys} */
 export const CODE_KEYS = {
   ArrowUp: () => moveBy('code-back'),
   ArrowDown: () => moveBy('code-forward'),
@@ -108,10 +139,14 @@ export const CODE_KEYS = {
   ']': () => moveBy('code-again'),
 };
 
-/** Prefers the current server, then the time between its restarts, and then the past. */
+/**
+ * Prefers the current server, then the time between its restarts, and then the past.
+ *
+ * @param {...((step: number) => boolean)} tests
+ */
 function visitNearest(...tests) {
   const step = shownExecution()?.step ?? Math.max(0, firstStepFrom(cursor.micros) - 1);
-  const near = [-1, 1].flatMap((by) => tests.map((test) => nearestStep(step, by, test)));
+  const near = [-1, 1].flatMap((by) => tests.map((test) => nearestStep(step, by, test) ?? -1));
   const { incarnation } = callOfStep(step);
   const target = [
     ...near.filter((it) => it >= 0 && callOfStep(it).incarnation === incarnation),
@@ -122,8 +157,9 @@ function visitNearest(...tests) {
   else visitCode({ step: target, note: 'nearest-call' });
 }
 
+/** @param {number} line */
 function visitOtherMethod(line) {
-  const { step: current } = shownExecution();
+  const { step: current } = required(shownExecution());
   const { file } = methodOfStep(current);
   const site = trace.sites.find(
     (it) => it.line === line && !it.isSilent && trace.methods[it.method].file === file,
@@ -134,6 +170,7 @@ function visitOtherMethod(line) {
     visitCode(placeOfAbsence(trace.sites.indexOf(site), current));
     return;
   }
+  /** @param {number} step */
   const isInMethod = (step) => siteOfStep(step).method === site.method;
   visitNearest((step) => isInMethod(step) && siteOfStep(step).line === line, isInMethod);
 }
@@ -142,14 +179,14 @@ export function startCode() {
   document.addEventListener('click', ({ target }) => {
     const { place } = closestData(target, '[data-place]');
     const { line } = closestData(target, '#code-source [data-line]');
-    const toggle = /** @type {Element} */ (target).closest('#code-state [data-path]');
+    const toggle = closest(target, '#code-state [data-path]');
     if (toggle) {
       toggleRow(toggle);
-      patch(element('code-state'), statePane(shownExecution()));
+      patch(element('code-state'), statePane(required(shownExecution())));
     } else if (place) {
       element('report').close();
       visitCode(JSON.parse(place));
-    } else if (line && getSelection().isCollapsed) visitOtherMethod(Number(line));
+    } else if (line && getSelection()?.isCollapsed) visitOtherMethod(Number(line));
   });
   for (const id of Object.keys(MOVES)) element(id).onclick = () => moveBy(id);
   element('code-methods').onchange = () =>
@@ -187,6 +224,7 @@ export function drawCode() {
   drawnCode = code;
 }
 
+/** @type {Partial<Record<ItemType, string>>} */
 const SUBJECTS = { operation: 'operation', message: 'message', role: 'server', mark: 'event' };
 
 /** Leaves the moment as it is, and offers the recorded steps on either side of it. */
@@ -197,9 +235,13 @@ function drawNoRecord() {
     micros > trace.endMicros
       ? `The record ends at ${at(trace.endMicros)}.`
       : 'Either none of it ran then, or it is precompiled, or this page did not keep those steps.';
+  /**
+   * @param {number} step
+   * @param {string} label
+   */
   const link = (step, label) =>
     step in trace.steps && placeLink({ step }, {}, `${label}: ${whereAndWhen(step)}`);
-  const subject = hasSubject() ? ` for the selected ${SUBJECTS[selected.type]}` : '';
+  const subject = hasSubject() ? ` for the selected ${SUBJECTS[required(selected).type]}` : '';
   element('code-title').textContent = `No record of your code${subject} near ${at(micros)}`;
   for (const id of ['code-arguments', 'code-state']) patch(element(id));
   patch(
@@ -220,7 +262,7 @@ function drawExecution(code) {
   const { step, value, field, absent } = code;
   const [source, evidence] = [element('code-source'), element('code-evidence')];
   const isPast = nearestStep(step, 1, (it) => isAcrossRestart(step, it)) !== undefined;
-  const keepsFocus = document.activeElement.closest(
+  const keepsFocus = document.activeElement?.closest(
     '#code-tools, #code-path, #code-changes, #code-later, #code-starts',
   );
   element('code-title').textContent =
@@ -234,7 +276,7 @@ function drawExecution(code) {
   if (!isSameQuestion) evidence.scrollTop = 0;
   const stage =
     trace.starts[0].reason === 'STAGE' && evidence.querySelector('#code-starts [aria-current]');
-  if (stage && evidence.firstElementChild.id === 'code-starts') reveal(stage, evidence);
+  if (stage && evidence.firstElementChild?.id === 'code-starts') reveal(stage, evidence);
   const change = element('code-state').querySelector('.changed');
   if (code.expanded !== undefined) element('code-state').scrollTop = 0;
   else if (change) reveal(change, element('code-state'));

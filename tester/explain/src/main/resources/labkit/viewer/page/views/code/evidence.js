@@ -1,9 +1,11 @@
 // The panel beside the source: a value's path, a field's changes, the callers and where to start.
 
 import { html } from '../../lib/dom.js';
+import { lastOf } from '../../lib/lists.js';
 import { beginning, oneLine } from '../../lib/text.js';
 import {
   ABSENT,
+  accessOf,
   callOfStep,
   isSameExecution,
   keptChanges,
@@ -29,6 +31,7 @@ const MAX_CALLERS = 6;
 const MAX_LISTED_CHANGES = 12;
 const MAX_LATER_CHANGES = 3;
 
+/** @type {Partial<Record<CodeTrace.Reason, string>>} */
 const REASONS = {
   EXCEPTION: 'An exception or a failed check came from here',
   FAILED_CALL: 'The call that the failure names',
@@ -43,6 +46,7 @@ const REASONS = {
   LAST_STEP: 'The last recorded step',
 };
 
+/** @type {Partial<Record<CodeTrace.Origin, string>>} */
 const LINKS = {
   PART: 'It was read from',
   LAST_CHANGE: 'The last call that may have changed it',
@@ -50,6 +54,7 @@ const LINKS = {
     'A guess: it passed through precompiled code or the test, which got an equal value here',
 };
 
+/** @type {Partial<Record<CodeTrace.Origin, string>>} */
 const ENDINGS = {
   COMPUTED: 'It was computed on that line.',
   OUTSIDE:
@@ -60,20 +65,22 @@ const ENDINGS = {
 
 const NOT_KEPT = 'The trail ends here, because this page keeps only some of the steps.';
 
+/** @param {CodeTrace.Value} value */
 const valueInWords = ({ name, text }) =>
   beginning(['', '…', text].includes(name) ? text : `${name} = ${text}`, 90);
 
 /** @param {CodePlace} place */
 export const evidenceParts = (place) => [
-  place.value !== undefined && pathSection(place),
-  place.field !== undefined && fieldSections(place),
-  place.absent !== undefined && absenceSection(place),
+  place.value !== undefined && pathSection(place, place.value),
+  place.field !== undefined && fieldSections(place.step, place.field),
+  place.absent !== undefined && absenceSection(place.step, place.absent),
   lockSection(place),
   waitSection(place),
   startSection(place.step),
   callerSection(place),
 ];
 
+/** @param {number} [current] */
 export function startSection(current = undefined) {
   return listSection(
     'code-starts',
@@ -91,6 +98,7 @@ export function startSection(current = undefined) {
   );
 }
 
+/** @param {CodeTrace.Value} value */
 const changeInWords = ({ name, text }) =>
   beginning(
     name +
@@ -100,7 +108,12 @@ const changeInWords = ({ name, text }) =>
     110,
   );
 
-/** An object's contents come from its last change, wherever the object itself came from. */
+/**
+ * An object's contents come from its last change, wherever the object itself came from.
+ *
+ * @param {number} value
+ * @param {number} current
+ */
 function lastChangeItems(value, current) {
   const change = lastChangeOf(value);
   if (change === ABSENT) return [];
@@ -117,8 +130,11 @@ function lastChangeItems(value, current) {
   ];
 }
 
-/** @param {CodePlace} place */
-function pathSection({ step: current, value, isEntry: isAtEntry }) {
+/**
+ * @param {CodePlace} place
+ * @param {number} value
+ */
+function pathSection({ step: current, isEntry: isAtEntry }, value) {
   const path = pathOfValue(value);
   const items = lastChangeItems(value, current);
   const isChanged = items.length > 0;
@@ -142,7 +158,7 @@ function pathSection({ step: current, value, isEntry: isAtEntry }) {
     const heading = (isEntry ? 'parameter ' : '') + valueInWords(link);
     items.push(quotedStep({ step: link.step, value, isEntry }, isCurrent, heading));
   });
-  const { origin } = trace.values[path.at(-1)];
+  const { origin } = trace.values[lastOf(path)];
   // After any other link, the last line is about a container rather than this value.
   const isSameValue = path.every((it) => !['PART', 'LAST_CHANGE'].includes(trace.values[it].route));
   const ending =
@@ -151,18 +167,27 @@ function pathSection({ step: current, value, isEntry: isAtEntry }) {
   return listSection('code-path', `Where ${valueInWords(trace.values[value])} came from`, items);
 }
 
-/** @param {CodePlace} place */
-function fieldSections({ step: current, field }) {
+/**
+ * @param {number} current a step
+ * @param {number} field a value
+ */
+function fieldSections(current, field) {
   const asked = trace.values[field];
+  /**
+   * @param {number} step
+   * @param {string} [heading]
+   */
   const item = (step, heading) =>
     quotedStep({ step, field }, isSameExecution(step, current), heading);
   const changes = keptChanges(field).map((it) => trace.values[it]);
-  const earlier = changes.filter((it) => it.access.changes <= asked.access.changes);
+  const earlier = changes.filter((it) => accessOf(it).changes <= accessOf(asked).changes);
   const later = changes.slice(0, changes.length - earlier.length).reverse();
-  const title = `${trace.fields[asked.access.field]} on ${hostOfStep(asked.step)}`;
+  const title = `${trace.fields[accessOf(asked).field]} on ${hostOfStep(asked.step)}`;
+  /** @type {Child[]} */
   const before = changeItems(earlier, asked, -1, item);
   const older =
-    (earlier.slice(0, MAX_LISTED_CHANGES).at(-1)?.access.changes ?? asked.access.changes + 1) - 1;
+    (earlier.slice(0, MAX_LISTED_CHANGES).at(-1)?.access?.changes ?? accessOf(asked).changes + 1) -
+    1;
   before.push(
     remarkItem(
       older > 0
@@ -175,7 +200,7 @@ function fieldSections({ step: current, field }) {
     listSection(
       'code-guards',
       'Since then, these conditions decided whether to change it',
-      asked.access.guards.map((it) => item(it)),
+      accessOf(asked).guards.map((it) => item(it)),
     ),
     listSection(
       'code-later',
@@ -185,18 +210,26 @@ function fieldSections({ step: current, field }) {
   ];
 }
 
-/** Lists changes away from the asked value, in one direction, and counts those that are missing. */
+/**
+ * Lists changes away from the asked value, in one direction, and counts those that are missing.
+ *
+ * @param {CodeTrace.Value[]} changes
+ * @param {CodeTrace.Value} asked
+ * @param {number} by
+ * @param {(step: number, heading?: string) => Child} item
+ */
 function changeItems(changes, asked, by, item) {
   return changes.slice(0, MAX_LISTED_CHANGES).map((change, i) => {
     const previous = changes[i - 1] ?? asked;
-    const expected = previous.access.changes + (i === 0 && by < 0 ? 0 : by);
-    const missing = Math.abs(change.access.changes - expected);
+    const expected = accessOf(previous).changes + (i === 0 && by < 0 ? 0 : by);
+    const missing = Math.abs(accessOf(change).changes - expected);
+    /** @param {CodeTrace.Value} other */
     const hasRestarted = (other) =>
       isAcrossRestart(Math.min(change.step, other.step), Math.max(change.step, other.step));
     const isOtherObject =
-      change.access.owner > 0 &&
-      asked.access.owner > 0 &&
-      change.access.owner !== asked.access.owner &&
+      accessOf(change).owner > 0 &&
+      accessOf(asked).owner > 0 &&
+      accessOf(change).owner !== accessOf(asked).owner &&
       change.name.endsWith(']') === asked.name.endsWith(']') &&
       !hasRestarted(asked);
 
@@ -208,6 +241,7 @@ function changeItems(changes, asked, by, item) {
   });
 }
 
+/** @param {CodePlace} place */
 function callerSection({ step }) {
   const items = [];
   let callee = step;
@@ -224,6 +258,7 @@ function callerSection({ step }) {
       quotedStep({ step: caller }, false, isOtherThread ? 'Sent or started by' : undefined),
     );
   }
+  /** @type {Record<number, string>} */
   const endings = {
     [OMITTED]: NOT_KEPT,
     [ABSENT]: 'The test, a new thread or other unrecorded code.',

@@ -6,16 +6,20 @@ import { changeMadeBy, trace } from '../../data/code.js';
 import { hasChanged, partsAt, rootsAt, momentsOf, summaryAt } from '../../data/objects.js';
 import { hostOfStep, placeLink, whereAndWhen } from './links.js';
 
+/** @typedef {ReturnType<typeof momentsOf> & {roots: number[]}} LineView */
+
 const MAX_TEXT_LENGTH = 160;
 
 /** A change that is nested more deeply is marked, but not opened. */
 const MAX_OPEN_DEPTH = 3;
 
+/** @type {Record<string, string>} */
 const FUTURES = { RUNNING: 'not completed', FAILED: 'failed', CANCELLED: 'canceled' };
 
 /** By a row's path, whether the user has opened or closed it. This lasts from step to step. */
 const choices = new Map();
 
+/** @param {HTMLElement | SVGElement} button */
 export function toggleRow(button) {
   choices.set(button.dataset.path, button.getAttribute('aria-expanded') !== 'true');
 }
@@ -26,7 +30,7 @@ export function statePane({ step, expanded }) {
   const roots = rootsAt(step, span.after);
   const isRecorded = trace.steps[step].micros >= trace.startMicros;
   const view = { ...span, roots };
-  const asked = trace.values[expanded];
+  const asked = trace.values[expanded ?? -1];
   const when = span.isOpen ? 'when the record ends' : 'after this line';
   return [
     html('h3', {}, `Fields of ${hostOfStep(step)} ${when}`),
@@ -44,7 +48,13 @@ export function statePane({ step, expanded }) {
   ];
 }
 
-/** A short description, which for a large object is all that fits. */
+/**
+ * A short description, which for a large object is all that fits.
+ *
+ * @param {CodeTrace.Part} part
+ * @param {number} moment
+ * @returns {string}
+ */
 function describe(part, moment, depth = 2) {
   if (part.state < 0) return part.text;
   const { type, shape } = trace.states[part.state];
@@ -65,22 +75,40 @@ function describe(part, moment, depth = 2) {
   return summary ? `${summary.text} ${summary.text === '1' ? 'entry' : 'entries'}` : type;
 }
 
+/**
+ * @param {number} object
+ * @param {number} moment
+ */
 function elementsOf(object, moment) {
   const parts = partsAt(object, moment).filter(({ key }) => key !== '');
-  return trace.states[object].shape === 'LIST' ? parts.sort((a, b) => a.key - b.key) : parts;
+  return trace.states[object].shape === 'LIST'
+    ? parts.sort((a, b) => Number(a.key) - Number(b.key))
+    : parts;
 }
 
-/** True of the list of peers, for example. */
+/**
+ * True of the list of peers, for example.
+ *
+ * @param {CodeTrace.Part} part
+ * @param {number} moment
+ */
 const hasNothingToShow = ({ state }, moment) =>
   trace.states[state]?.shape === 'LIST' &&
   summaryAt(state, moment)?.text !== '0' &&
   elementsOf(state, moment).length === 0;
 
+/**
+ * @param {number} object
+ * @param {string[]} path
+ * @param {LineView} view
+ * @returns {Child}
+ */
 function rowsOf(object, path, view) {
   const { before, after, roots } = view;
   const now = elementsOf(object, after);
   const earlier = elementsOf(object, before);
   const omitted = Number(summaryAt(object, after)?.text ?? 0) - now.length;
+  /** @param {CodeTrace.Part} part */
   const isGone = ({ key }) => now.every((it) => it.key !== key);
   if (trace.states[object].parts.length === 0) return remark('not in this page');
   return [
@@ -99,15 +127,22 @@ function rowsOf(object, path, view) {
   ].flat();
 }
 
+/** @param {string} text */
 const remark = (text, look = 'remark') =>
   html('li', { class: look }, beginning(text, MAX_TEXT_LENGTH));
 
+/**
+ * @param {CodeTrace.Part} part
+ * @param {CodeTrace.Part | undefined} old
+ * @param {string[]} path
+ * @param {LineView} view
+ */
 function partRow(part, old, path, view) {
   const { before, after, roots } = view;
   const isChanged = part !== old || (part.state >= 0 && hasChanged(part.state, view, roots));
   const [was, is] = [old && describe(old, before), describe(part, after)];
   const value = [
-    isChanged && old && was !== is && [html('del', {}, beginning(was, 60)), ' → '],
+    isChanged && was !== undefined && was !== is && [html('del', {}, beginning(was, 60)), ' → '],
     writerLink(lastWritten(part, after), part.key, beginning(is, MAX_TEXT_LENGTH)),
   ];
   const shape = trace.states[part.state]?.shape;
@@ -121,20 +156,40 @@ function partRow(part, old, path, view) {
       );
 }
 
-/** Of a field and the parts of its object, the one that was written last. */
+/**
+ * Of a field and the parts of its object, the one that was written last.
+ *
+ * @param {CodeTrace.Part} part
+ * @param {number} moment
+ */
 const lastWritten = (part, moment) =>
   [part, ...(part.state < 0 ? [] : partsAt(part.state, moment))]
     .filter((it) => it === part || it.writer !== -1)
     .reduce((a, b) => (b.from > a.from ? b : a));
 
+/** @param {string} key */
 const nameOf = (key) => html('b', {}, oneLine(key));
 
+/**
+ * @param {CodeTrace.Part} part
+ * @param {string} name
+ * @param {string} text
+ */
 function writerLink({ writer }, name, text) {
   if (writer < 0) return html('span', {}, text);
   const title = `Go to its last change, on ${whereAndWhen(writer)}`;
   return placeLink({ step: writer, field: changeMadeBy(writer, name) }, { title }, text);
 }
 
+/**
+ * @param {string} name
+ * @param {number} object
+ * @param {string[]} path
+ * @param {LineView} view
+ * @param {boolean} isWanted
+ * @param {Child} [value]
+ * @returns {Child}
+ */
 function objectRow(name, object, path, view, isWanted, value = [], isChanged = false) {
   const hasChanges = hasChanged(object, view, view.roots);
   const isOpen =

@@ -13,7 +13,12 @@ const SERVER = /.*\b(?:S|server |server-(\d+)-)(\d+)\b/s;
 /** The time that directly follows a line, as in "held at Rsm.java:137 from 0.355 s". */
 const TIME = /^\)?,? (?:at|from|since) (\d+\.\d+) s\b/;
 
-/** A text's parts. `findPlace` gets the sites of each line of the solution, and the texts around it. */
+/**
+ * A text's parts. `findPlace` gets the sites of each line of the solution, and the texts around it.
+ *
+ * @param {string} text
+ * @param {(sites: number[], before: string, after: string) => CodePlace} findPlace
+ */
 function linkLines(text, findPlace) {
   if (!trace) return [text];
   return text.split(MENTION).map((part, i, parts) => {
@@ -28,20 +33,32 @@ function linkLines(text, findPlace) {
 /**
  * Links the lines in a text of the report.
  *
- * @param remark what the report goes on to say about the line, if it is a suspect
+ * @param {string} text
+ * @param {string} [remark] what the report goes on to say about the line, if it is a suspect
  */
 export const withLinks = (text, remark = '') =>
   linkLines(text, (sites, before, after) => placeInReport(sites, { before, after, text }, remark));
 
-/** Links the lines in a text about an event, if its origin is known: a `server` and `atMicros`. */
+/**
+ * Links the lines in a text about an event, if its origin is known: a `server` and `atMicros`.
+ *
+ * @param {string} text
+ * @param {TextOrigin | undefined} origin
+ */
 export const withLinksAt = (text, origin) =>
   origin && trace?.isSameRun
     ? linkLines(text, (sites) => placeAt(sites, origin.server, origin.atMicros))
     : withLinks(text);
 
+/**
+ * @param {number[]} sites
+ * @param {number} server
+ * @param {number} micros
+ */
 function placeAt(sites, server, micros) {
   const runs = [...trace.steps.keys()].filter((it) => sites.includes(siteNumber(it)));
   const own = runs.filter((it) => callOfStep(it).server === server);
+  /** @param {number} step */
   const distance = (step) => Math.abs(trace.steps[step].micros - micros);
   const near = own.filter((it) => distance(it) < 1000);
   const exact =
@@ -55,6 +72,11 @@ function placeAt(sites, server, micros) {
     : { step, note: 'other-time' };
 }
 
+/**
+ * @param {number[]} sites
+ * @param {{before: string, after: string, text: string}} texts
+ * @param {string} remark
+ */
 function placeInReport(sites, { before, after, text }, remark) {
   const suspect = trace.starts.find(
     (it) => remark !== '' && it.remark === remark && sites.includes(trace.steps[it.step].site),

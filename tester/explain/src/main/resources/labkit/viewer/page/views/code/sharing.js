@@ -1,6 +1,7 @@
 // Says where the solution's code is, and saves it together with the page, for a TA.
 
 import { download, element } from '../../lib/dom.js';
+import { required } from '../../lib/required.js';
 import { trace } from '../../data/code.js';
 import { codeFile } from '../../data/code-file.js';
 import { mainRun } from '../../data/run.js';
@@ -28,10 +29,14 @@ export function fillSharing() {
 }
 
 export function pageWithCode() {
-  blankPage.querySelector('#code-data').textContent = codeFile.data;
+  required(blankPage.querySelector('#code-data')).textContent = required(codeFile.data);
   return '<!doctype html>\n' + blankPage.outerHTML;
 }
 
 export function saveWithCode() {
-  download(pageWithCode(), 'text/html', codeFile.name.replace(/\.code\.js$/, '-with-code.html'));
+  download(
+    pageWithCode(),
+    'text/html',
+    required(codeFile.name).replace(/\.code\.js$/, '-with-code.html'),
+  );
 }

@@ -1,6 +1,8 @@
 // The source file, with the lines that ran in one call and their values.
 
 import { classes, html } from '../../lib/dom.js';
+import { lastOf } from '../../lib/lists.js';
+import { required } from '../../lib/required.js';
 import { beginning, oneLine } from '../../lib/text.js';
 import {
   ABSENT,
@@ -23,33 +25,45 @@ import { linesOfFile, statementEnd, statementStart } from '../../data/statements
 import { withStep } from '../../state/execution.js';
 import { hostOfStep, lineOfPlace, methodTitle, placeLink } from './links.js';
 
+/** @type {Partial<Record<CodeTrace.Role, string>>} */
 const SIGNS = { ARGUMENT: '=', READ: '=', WRITE: '←', RESULT: 'returns' };
 
 /** A longer value is cut, except on the current line. */
 const MAX_CHIP_LENGTH = 70;
 
+/** @type {WeakMap<CodeTrace.SourceFile, string[][][]>} */
 const tokensByFile = new WeakMap();
 
-/** By line, pairs of a kind of token and its text. Prism only splits; it never produces HTML. */
+/**
+ * By line, pairs of a kind of token and its text. Prism only splits; it never produces HTML.
+ *
+ * @param {CodeTrace.SourceFile} file
+ */
 function tokensOf(file) {
   if (!tokensByFile.has(file)) {
+    /** @type {string[][][]} */
     const lines = [[]];
-    const add = (token, kind) => {
+    /**
+     * @param {Token} token
+     * @param {string} [kind]
+     */
+    const add = (token, kind = '') => {
       if (typeof token !== 'string') {
         for (const part of [token.content].flat()) add(part, token.alias ?? token.type);
         return;
       }
       token.split('\n').forEach((text, i) => {
         if (i > 0) lines.push([]);
-        lines.at(-1).push([kind, oneLine(text.replaceAll('\t', '    '))]);
+        lastOf(lines).push([kind, oneLine(text.replaceAll('\t', '    '))]);
       });
     };
     add({ content: Prism.tokenize(linesOfFile(file).join('\n'), Prism.languages.java) });
     tokensByFile.set(file, lines);
   }
-  return tokensByFile.get(file);
+  return required(tokensByFile.get(file));
 }
 
+/** @param {string[][]} tokens */
 const highlighted = (tokens) =>
   tokens.map(([kind, text]) =>
     /^(keyword|comment|string|char|number|boolean)$/.test(kind)
@@ -89,18 +103,23 @@ export function sourceRows(place) {
   });
 }
 
-/** The same for a variable's write and for each read of that write. */
+/**
+ * The same for a variable's write and for each read of that write.
+ *
+ * @param {number} value
+ */
 function identityOf(value) {
   const { role, name, text, from } = trace.values[value];
   return `${role === 'READ' ? from : value} ${name} ${text}`;
 }
 
+/** @param {CodePlace} place */
 const seenArguments = (place) => new Set(argumentsOf(place.step).map(identityOf));
 
 /**
  * A final field, such as `me`, says the same on every line.
  *
- * @param {CodeValue} value
+ * @param {CodeTrace.Value} value
  */
 function isConstant({ access, name, from, change }) {
   const source = trace.values[from];
@@ -113,7 +132,13 @@ function isConstant({ access, name, from, change }) {
   );
 }
 
-/** Away from the current line, leaves out constants and what the lines above have shown. */
+/**
+ * Away from the current line, leaves out constants and what the lines above have shown.
+ *
+ * @param {number[]} values
+ * @param {Set<string>} seen
+ * @param {boolean} isCurrent
+ */
 function newsAmong(values, seen, isCurrent) {
   const news = values.filter((it) => {
     const value = trace.values[it];
@@ -125,11 +150,18 @@ function newsAmong(values, seen, isCurrent) {
   return news;
 }
 
+/**
+ * @param {CodePlace} place
+ * @param {number} line
+ * @param {LineState} state
+ * @param {Child} text
+ * @param {Set<string>} seen
+ */
 function lineWithLinks(place, line, state, text, seen) {
   if (state.jump !== undefined)
     return placeLink(withStep(place, state.jump), { class: 'text', tabindex: '-1' }, text);
   if (state.steps.length === 0) return skippedLine(place, line, state, text);
-  const step = state.steps.at(-1);
+  const step = lastOf(state.steps);
   const isCurrent = line === siteOfStep(place.step).line;
   const target = withStep(place, step);
   return [
@@ -145,6 +177,7 @@ function lineWithLinks(place, line, state, text, seen) {
   ];
 }
 
+/** @param {number} step */
 function endOfCall(step) {
   const wait = lockWaitAt(step);
   if (wait) return `waiting for a lock that ${wait.holder} holds`;
@@ -152,6 +185,12 @@ function endOfCall(step) {
   return 'this call got no further';
 }
 
+/**
+ * @param {CodePlace} place
+ * @param {number} line
+ * @param {LineState} state
+ * @param {Child} text
+ */
 function skippedLine(place, line, state, text) {
   const { condition, anotherIteration, isWhole } = state;
   const target = { step: condition ?? place.step, skipped: line, within: place.step };
@@ -167,10 +206,24 @@ function skippedLine(place, line, state, text) {
   ];
 }
 
-/** A `while (true)` has no code of its own, so it shares the line of a loop that comes first in it. */
+/**
+ * A `while (true)` has no code of its own, so it shares the line of a loop that comes first in it.
+ *
+ * @param {number} i
+ * @param {number} count
+ */
 const loopName = (i, count) => count > 1 && (i < count - 1 ? 'outer loop: ' : 'this loop: ');
 
+/**
+ * @param {Scope} scope
+ * @param {string | false} name
+ */
 function iterationLinks({ number, count, previous, next }, name) {
+  /**
+   * @param {number | undefined} step
+   * @param {string} label
+   * @param {string} title
+   */
   const link = (step, label, title) =>
     step !== undefined &&
     placeLink({ step }, { class: 'callee', title, 'aria-label': title }, label);
@@ -187,7 +240,12 @@ function iterationLinks({ number, count, previous, next }, name) {
   );
 }
 
-/** Why a line is not on the path through a step's call; undefined if it is. */
+/**
+ * Why a line is not on the path through a step's call; undefined if it is.
+ *
+ * @param {number} line
+ * @param {number} step
+ */
 export function whyNotRun(line, step) {
   const state = linesAround(step).get(line);
   if (state?.steps.length !== 0) return undefined;
@@ -204,9 +262,15 @@ export function whyNotRun(line, step) {
     : `This page has only part of this ${scope}, so it cannot tell whether line ${line} ran.`;
 }
 
+/** @param {CodePlace} place */
 export const argumentChips = (place) => argumentsOf(place.step).map((it) => valueChip(it, place));
 
-/** A field's name leads to its changes, and any value to the step that produced it. */
+/**
+ * A field's name leads to its changes, and any value to the step that produced it.
+ *
+ * @param {number} value
+ * @param {CodePlace} place
+ */
 function valueChip(value, place) {
   const { step, role, name, text, origin, producer, state, access } = trace.values[value];
   const source = trace.values[producer];
@@ -219,7 +283,9 @@ function valueChip(value, place) {
   const isWrong = trace.starts.some(({ wrong }) => wrong === value);
   const isInFull = role === 'ARGUMENT' || isSameExecution(step, place.step);
   const shownText = beginning(text, isInFull ? Infinity : MAX_CHIP_LENGTH);
-  const isMarked = [place.value, place.field, trace.values[place.value]?.producer].includes(value);
+  const isMarked = [place.value, place.field, trace.values[place.value ?? -1]?.producer].includes(
+    value,
+  );
   return html(
     'span',
     {
@@ -250,6 +316,10 @@ function valueChip(value, place) {
   );
 }
 
+/**
+ * @param {number} callee
+ * @param {number} caller
+ */
 function calleeChip(callee, caller) {
   const isRemote = callOfStep(callee).server !== callOfStep(caller).server;
   const name = methodTitle(methodOfStep(callee)) + (isRemote ? ' on ' + hostOfStep(callee) : '');

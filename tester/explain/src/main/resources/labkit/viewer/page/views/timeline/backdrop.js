@@ -29,7 +29,7 @@ import {
 function tickStepMicros() {
   const leastMicros = 95 / view.scale;
   const powerMicros = 10 ** Math.floor(Math.log10(leastMicros));
-  return powerMicros * [1, 2, 5, 10].find((times) => times * powerMicros >= leastMicros);
+  return powerMicros * ([1, 2, 5].find((times) => times * powerMicros >= leastMicros) ?? 10);
 }
 
 export function drawAxis() {
@@ -76,7 +76,11 @@ export function drawChecks() {
   pointToFailure(y);
 }
 
-/** Points to the failure if it is not in view. */
+/**
+ * Points to the failure if it is not in view.
+ *
+ * @param {number} y
+ */
 function pointToFailure(y) {
   const i = data.checks.findIndex((check) => check.result === 'FAILED');
   if (i < 0) return;
@@ -89,12 +93,25 @@ function pointToFailure(y) {
   writeFailure(i, text, isLater ? view.width - width - 2 : GUTTER + 2, y, width);
 }
 
+/**
+ * @param {number} i
+ * @param {string} text
+ * @param {number} x
+ * @param {number} y
+ * @param {number} width
+ */
 function writeFailure(i, text, x, y, width) {
   writeLabel(text, x, y, width + 1, colors['on-error'], colors.error, BOLD);
   drawn.boxes.push({ ...item('check', i), x1: x, y1: y - 8, x2: x + width, y2: y + 8 });
   drawn.labels.push(text);
 }
 
+/**
+ * @param {number} i
+ * @param {number} x
+ * @param {number} y
+ * @param {number} room
+ */
 function drawCheck(i, x, y, room) {
   const { text, result, atMicros } = data.checks[i];
   const isEarlier = atMicros < view.fromMicros;
@@ -106,6 +123,12 @@ function drawCheck(i, x, y, room) {
 }
 
 // Draws a failure unless another label is in its place. Returns the right end of the last label.
+/**
+ * @param {number} i
+ * @param {number} x
+ * @param {number} y
+ * @param {number} free
+ */
 function drawFailedCheck(i, x, y, free) {
   if (!isInPlot(x)) return free;
   const text = '✗ ' + errorLabel(data.checks[i].text, 200);

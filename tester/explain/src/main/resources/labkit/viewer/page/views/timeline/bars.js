@@ -13,12 +13,15 @@ const BAR = 3; // pixels
 /**
  * Counts each message at its sending time in the lanes of both servers. Lost ones have another
  * color.
+ *
+ * @param {number[]} messages
  */
 export function drawBars(messages) {
   if (messages.length === 0) return;
   const { from, to, sentMicros, lane } = data.messages;
   const size = Math.ceil((view.width - GUTTER) / BAR) + 1;
   const empty = () => ({ all: new Uint32Array(size), lost: new Uint32Array(size) });
+  /** @type {Map<Lane, ReturnType<typeof empty>>} */
   const counts = new Map(visibleLanes('server').map((each) => [each, empty()]));
   for (const i of messages) {
     if (sentMicros[i] < view.fromMicros) continue;
@@ -40,6 +43,13 @@ export function drawBars(messages) {
   }
 }
 
+/**
+ * @param {Uint32Array} counts
+ * @param {number} most
+ * @param {number} height
+ * @param {number} bottom
+ * @param {string} color
+ */
 function fillBars(counts, most, height, bottom, color) {
   pen.fillStyle = color;
   counts.forEach((count, place) => {

@@ -1,6 +1,7 @@
 // Shows how the failed run differs from a passing one that is almost the same.
 
 import { element } from '../../lib/dom.js';
+import { required } from '../../lib/required.js';
 import { oneLine } from '../../lib/text.js';
 import { drawn, lanes, pane } from '../../state/pane.js';
 import { panes } from '../../state/panes.js';
@@ -10,6 +11,7 @@ import { colors } from '../colors.js';
 import { AXIS } from './layout.js';
 import { BOLD, line, pen, widthOf, writeLabel } from './paint.js';
 
+/** @param {PageData.Comparison | undefined} beside */
 export function fillDifference(beside) {
   for (const id of ['beside', 'difference']) element(id).hidden = !beside;
   if (!beside) return;
@@ -22,7 +24,7 @@ export function fillDifference(beside) {
 /** Marks the first difference of the two runs. */
 export function drawDifference() {
   if (!isBeside) return;
-  const { beside } = panes[0].data;
+  const beside = required(panes[0].data.beside);
   const { atMicros, here, there } = beside.difference;
   const isFailed = pane === panes[0];
   const x = xOf(atMicros);

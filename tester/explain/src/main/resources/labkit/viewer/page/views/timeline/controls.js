@@ -2,6 +2,7 @@
 
 import { element } from '../../lib/dom.js';
 import { firstAtLeast, following } from '../../lib/lists.js';
+import { required } from '../../lib/required.js';
 import { momentAt, setCursor, stopPlaying } from '../../state/cursor.js';
 import { redraw } from '../../state/frames.js';
 import { TYPES, isSame, item, mainItems, messagesFrom, spanOf } from '../../state/items.js';
@@ -39,6 +40,7 @@ export function seek() {
   redraw();
 }
 
+/** @param {number} by */
 export function goToHit(by) {
   if (hits.length === 0) return;
   enter(panes[0]);
@@ -53,12 +55,14 @@ function sayHits() {
     sought === '' ? '' : hit < 0 ? `${length} found` : `${hit + 1} of ${length}`;
 }
 
+/** @param {number} by */
 export function goToError(by) {
   const { errors } = pane;
   const now = errors.findIndex((error) => isSame(error, selected));
   if (errors.length > 0) goTo(errors[following(now, by, errors)]);
 }
 
+/** @param {number} by */
 function goToNeighbor(by) {
   if (!selected) return goToLane(by);
   const all = TYPES[selected.type].neighbors(selected);
@@ -66,7 +70,11 @@ function goToNeighbor(by) {
   if (next) goTo(next);
 }
 
-/** Goes to the next lane, at the time of the selected item. */
+/**
+ * Goes to the next lane, at the time of the selected item.
+ *
+ * @param {number} by
+ */
 function goToLane(by) {
   const all = lanes.filter((lane) => lane.height > 0 && mainItems(lane).length > 0);
   const outside = by > 0 ? -1 : all.length;
@@ -92,6 +100,8 @@ function goToMessage() {
 /**
  * Selects an item and brings it into view. The time cursor goes to its start, unless it is within
  * the item already.
+ *
+ * @param {Item} one
  */
 export function goTo(one) {
   stopPlaying();
@@ -110,6 +120,7 @@ export function goTo(one) {
   if (!isSeen || one === hits[hit]) bringIntoView(span);
 }
 
+/** @type {Keys} */
 export const TIMELINE_KEYS = {
   '+': () => zoom(0.6),
   '=': () => zoom(0.6),
@@ -138,11 +149,12 @@ export const TIMELINE_KEYS = {
   },
 };
 
+/** @param {boolean} isWanted */
 export function showBeside(isWanted) {
   enter(panes[0]);
   changePlace({ isBeside: isWanted && panes.length > 1 });
   if (isBeside) {
-    const { atMicros } = data.beside.difference;
+    const { atMicros } = required(data.beside).difference;
     const halfMicros = Math.max(60_000, (view.toMicros - view.fromMicros) / 2);
     setCursor(atMicros);
     show(atMicros - halfMicros / 2, atMicros + halfMicros * 1.5);

@@ -13,10 +13,18 @@ import { storyParts } from '../story.js';
 import { codeActions } from '../code/links.js';
 import { withLinksAt } from '../code/mentions.js';
 
-/** The item that the panel has been filled for. */
+/**
+ * The item that the panel has been filled for.
+ *
+ * @type {Item | null}
+ */
 let detailed = null;
 
-/** Selects an item of the current pane, or nothing. */
+/**
+ * Selects an item of the current pane, or nothing.
+ *
+ * @param {Item | null} one
+ */
 export function choose(one) {
   changePlace({ selected: one && { ...one, isInPassingRun: pane !== panes[0] } });
 }
@@ -26,26 +34,31 @@ export function drawDetails() {
   if (selected && selected !== detailed) {
     const active = pane;
     enter(selectedPane());
-    fillDetails(selected, followed !== null);
+    fillDetails(selected);
     enter(active);
   }
   detailed = selected;
   // Unlike the other details, a server's fields follow the cursor.
-  const isServer = selected?.type === 'role' && !selected.isInPassingRun;
-  patch(element('details-fields'), isServer && fieldParts(selected.server));
+  const server = selected?.type === 'role' && !selected.isInPassingRun ? selected.server : null;
+  patch(element('details-fields'), server !== null && fieldParts(server));
 }
 
-function fillDetails(one, hasStory) {
+/** @param {Item} one */
+function fillDetails(one) {
   const isOfMessage = one.type === 'message';
   patch(
     element('details-story'),
-    hasStory && [isOfMessage && html('h3', {}, operationTitle(followed)), storyParts(Infinity)],
+    followed !== null && [
+      isOfMessage && html('h3', {}, operationTitle(followed)),
+      storyParts(Infinity),
+    ],
   );
   // An operation's story is its main content, but a message's own facts come first.
   if (isOfMessage) element('texts').after(element('details-story'));
   else element('facts').before(element('details-story'));
   const type = TYPES[one.type];
   // The Code view has only the main run's steps.
+  /** @param {string} text */
   const linked = (text) => (pane === panes[0] ? withLinksAt(text, type.origin?.(one)) : text);
   patch(element('title'), linked(type.title(one)));
   announce(type.title(one));

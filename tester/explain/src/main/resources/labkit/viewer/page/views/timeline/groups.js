@@ -9,6 +9,7 @@ import { GUTTER, phasesInView } from '../../state/viewport.js';
 import { colors } from '../colors.js';
 import { fillBox, hatching, line, widthOf, write } from './paint.js';
 
+/** @param {GroupLane} lane */
 export function drawGroup(lane) {
   const { phases, lives } = lane;
   const [y1, y2] = [lane.y + 2, lane.y + lane.height - 2];
@@ -18,6 +19,11 @@ export function drawGroup(lane) {
   }
 }
 
+/**
+ * @param {GroupLane} lane
+ * @param {number} i
+ * @param {Box} box
+ */
 function drawGroupPhase(lane, i, { x1, y1, x2, y2 }) {
   const phase = lane.phases[i];
   const name = phase.running === 0 ? 'down' : phase.leader === null ? 'follower' : 'leader';
@@ -32,14 +38,23 @@ function drawGroupPhase(lane, i, { x1, y1, x2, y2 }) {
   drawn.boxes.push({ ...item('group', i, lane.number), x1, y1, x2, y2 });
 }
 
-/** Shows or hides the servers of a group. */
+/**
+ * Shows or hides the servers of a group.
+ *
+ * @param {number} group
+ * @param {boolean} isOn
+ */
 export function showGroup(group, isOn) {
   for (const { number } of serversOf(group)) showServer(number, isOn);
   const box = document.querySelector(`#servers input[data-group="${group}"]`);
   if (box instanceof HTMLInputElement) box.checked = isOn;
 }
 
-/** Shows or hides the servers of the group whose name is at this place. Returns whether it is one. */
+/**
+ * Shows or hides the servers of the group whose name is at this place. Returns whether it is one.
+ *
+ * @param {Point} place
+ */
 export function clickName({ x, y }) {
   const lane = lanesOf('group').find((each) => y >= each.y && y < each.y + each.height);
   if (x >= GUTTER || !lane) return false;

@@ -1,6 +1,6 @@
 // Labels of errors. They are placed before all other texts, which then avoid them.
 
-import { lastBegun } from '../../lib/lists.js';
+import { lastBegun, lastOf } from '../../lib/lists.js';
 import { beginning, firstLine } from '../../lib/text.js';
 import { partyName, roleText } from '../../data/names.js';
 import { laneOfServer } from '../../state/filters.js';
@@ -14,7 +14,12 @@ import { BOLD, WIDEST_LABEL, line, strokeBox, widthOf, writeLabel } from './pain
 
 const MAX_FOCUSED_TEXTS = 16;
 
-/** The label of an error. It only points to the first problem, which the header already states. */
+/**
+ * The label of an error. It only points to the first problem, which the header already states.
+ *
+ * @param {string} text
+ * @param {number} length
+ */
 export function errorLabel(text, length) {
   const { problem } = data.cluster;
   const isStated = problem && text.includes(problem.headline);
@@ -36,10 +41,19 @@ export function planMarkLabels() {
 
 const wholeArea = () => ({ y1: AXIS, y2: view.bottom });
 
+/** @param {string} text */
 export const labelWidth = (text) =>
   Math.min(widthOf(text, BOLD) + 7, WIDEST_LABEL, view.width - GUTTER - 4);
 
-/** Places a label beside its item if there is room, else above or below. */
+/**
+ * Places a label beside its item if there is room, else above or below.
+ *
+ * @param {Item} one
+ * @param {string} text
+ * @param {Box} frame
+ * @param {string[]} [colors]
+ * @returns {Label}
+ */
 export function planLabel(
   one,
   text,
@@ -52,6 +66,7 @@ export function planLabel(
   return { one, text, frame, place, ground, ink };
 }
 
+/** @param {Label} label */
 export function drawLabel({ one, text, frame, place, ground, ink }) {
   const middle = (frame.y1 + frame.y2) / 2;
   const { x1, y1, x2, y2 } = place;
@@ -64,22 +79,32 @@ export function drawLabel({ one, text, frame, place, ground, ink }) {
   drawn.labels.push(text);
 }
 
-/** The time to which the label at a place belongs; undefined if there is none. */
+/**
+ * The time to which the label at a place belongs; undefined if there is none.
+ *
+ * @param {Point} place
+ */
 export const labelMicros = ({ x, y }) =>
   drawn.boxes.findLast(
     (box) => 'atMicros' in box && x >= box.x1 && x <= box.x2 && y >= box.y1 && y <= box.y2,
   )?.atMicros;
 
-/** Whether the box overlaps a label. */
+/**
+ * Whether the box overlaps a label.
+ *
+ * @param {Box} box
+ */
 export const isTaken = (box) => drawn.taken.some((other) => overlap(box, other));
 
 /**
  * Places the labels of highlighted messages in the receiver's lane, with its reply and its role.
+ *
+ * @param {number[]} messages
  */
 export function planMessageLabels(messages) {
   if (messages.length > MAX_FOCUSED_TEXTS) return [];
   return messages.flatMap((i) => {
-    const way = legs(i).at(-1);
+    const way = lastOf(legs(i));
     const x = way.isReply ? way.x1 : way.x2;
     const lane = data.messages.lane[data.messages.to[i]];
     if (!isInPlot(x) || !['server', 'group'].includes(lane.kind)) return [];
@@ -89,9 +114,10 @@ export function planMessageLabels(messages) {
   });
 }
 
+/** @param {number} i */
 function focusedText(i) {
   const { parties, to, outcome, deliveredMicros, answeredMicros, sentMicros } = data.messages;
-  const micros = [answeredMicros[i], deliveredMicros[i], sentMicros[i]].find((each) => each >= 0);
+  const micros = [answeredMicros[i], deliveredMicros[i]].find((each) => each >= 0) ?? sentMicros[i];
   const roles = laneOf('server', parties[to[i]].number)?.phases;
   const phase = roles?.[lastBegun(roles, micros)];
   const was = phase ? `, ${roleText(phase)}` : '';
@@ -100,6 +126,11 @@ function focusedText(i) {
   return `${partyName(parties[to[i]])}${was}: ${said}${beginning(outcome[i], 80)}`;
 }
 
+/**
+ * @param {Box} frame
+ * @param {number} width
+ * @param {{y1: number, y2: number}} area
+ */
 function freePlace({ x1, x2, y1, y2 }, width, area) {
   const middle = (y1 + y2) / 2;
   const left = Math.max(GUTTER, Math.min(x1, view.width - width));
@@ -117,7 +148,12 @@ function freePlace({ x1, x2, y1, y2 }, width, area) {
   );
 }
 
+/** @param {Box} box */
 export const isInside = (box) =>
   box.x1 >= GUTTER && box.x2 <= view.width && box.y1 >= AXIS && box.y2 <= view.bottom;
 
+/**
+ * @param {Box} a
+ * @param {Box} b
+ */
 export const overlap = (a, b) => a.x1 < b.x2 && b.x1 < a.x2 && a.y1 < b.y2 && b.y1 < a.y2;

@@ -35,6 +35,7 @@ import {
 
 // ---- Operations
 
+/** @param {Lane} lane */
 export function drawOperations(lane) {
   const lastX = new Float64Array(lane.rows).fill(-10);
   pen.globalAlpha = pane.focused.size > 0 ? 0.6 : 1;
@@ -54,6 +55,10 @@ export function drawOperations(lane) {
   pen.globalAlpha = 1;
 }
 
+/**
+ * @param {number} i
+ * @param {Operation} operation
+ */
 function drawOperation(i, operation) {
   const { x1, x2, y1, y2 } = operationBox(i);
   const [left, right] = [inPlot(x1), Math.max(inPlot(x1) + 1, inPlot(x2) - 0.5)];
@@ -71,6 +76,13 @@ function drawOperation(i, operation) {
 
 // Operations that may or may not have been executed are hatched. Those without an answer are open
 // to the right.
+/**
+ * @param {Operation} operation
+ * @param {number} left
+ * @param {number} right
+ * @param {number} y1
+ * @param {number} y2
+ */
 function drawEnds(operation, left, right, y1, y2) {
   const isOpen = operation.result === 'PENDING';
   if (isOpen || operation.result === 'MAYBE') fillBox(hatching('rule'), left, y1, right, y2);
@@ -86,6 +98,7 @@ function drawEnds(operation, left, right, y1, y2) {
 
 // ---- The operations that the verdict mentions: framed, with a full label
 
+/** @param {number[]} operations */
 const thoseInView = (operations) =>
   operations.filter((i) => {
     const { x1, x2 } = operationBox(i);
@@ -147,6 +160,7 @@ export function drawWaiting() {
 /** The area of the clients' lanes. Their labels must not cover the servers. */
 const clientsArea = () => ({ y1: lanes[0].y + lanes[0].height, y2: view.stripsY });
 
+/** @param {number} i */
 function drawFrame(i) {
   drawOperation(i, { ...data.operations[i], what: '', answer: '' });
   const { x1, x2, y1, y2 } = operationBox(i);
@@ -155,7 +169,12 @@ function drawFrame(i) {
   return frame;
 }
 
-/** Writes the label within the frame if there is room, else beside it, but never in another lane. */
+/**
+ * Writes the label within the frame if there is room, else beside it, but never in another lane.
+ *
+ * @param {number} i
+ * @param {Box} frame
+ */
 function drawFocusedLabel(i, frame) {
   const text = operationLine(data.operations[i]);
   const middle = (frame.y1 + frame.y2) / 2;
@@ -168,7 +187,14 @@ function drawFocusedLabel(i, frame) {
   }
 }
 
-/** Plain text with a pointer to its bar, because a colored box would look like an operation. */
+/**
+ * Plain text with a pointer to its bar, because a colored box would look like an operation.
+ *
+ * @param {number} i
+ * @param {string} text
+ * @param {Box} frame
+ * @param {number} width
+ */
 function writeBeside(i, text, frame, width) {
   const y = (frame.y1 + frame.y2) / 2;
   const inRow = drawn.taken.filter((box) => box.y1 < y && y < box.y2);
@@ -191,11 +217,17 @@ function writeBeside(i, text, frame, width) {
 
 // ---- Servers
 
+/** @param {ServerLane} lane */
 export function drawRoles(lane) {
   const bar = roleBar(lane);
   for (const [i, x1, x2] of phasesInView(lane.phases)) drawRole(lane, i, { ...bar, x1, x2 });
 }
 
+/**
+ * @param {ServerLane} lane
+ * @param {number} i
+ * @param {Box} box
+ */
 function drawRole(lane, i, { x1, y1, x2, y2 }) {
   const phase = lane.phases[i];
   const { name } = ROLES[phase.role];
@@ -210,6 +242,13 @@ function drawRole(lane, i, { x1, y1, x2, y2 }) {
   drawn.boxes.push({ ...item('role', i, lane.number), x1, y1, x2, y2 });
 }
 
+/**
+ * @param {string} color
+ * @param {number} x1
+ * @param {number} y1
+ * @param {number} x2
+ * @param {number} y2
+ */
 function drawCutOff(color, x1, y1, x2, y2) {
   fillBox(hatching(color, 7), x1, y1, x2, y2);
   pen.setLineDash([5, 3]);
@@ -218,6 +257,12 @@ function drawCutOff(color, x1, y1, x2, y2) {
 }
 
 // The text leaves out "cut off", since the stripes and the network's line show it.
+/**
+ * @param {PageData.Phase} phase
+ * @param {number} x
+ * @param {number} y
+ * @param {number} room
+ */
 function writeRole(phase, x, y, room) {
   const { name, letter } = ROLES[phase.role];
   const font = phase.role === 'LEADER' ? BOLD : FONT;
@@ -225,7 +270,11 @@ function writeRole(phase, x, y, room) {
   if (text) writeOver(text, x, y, room, colors['on-' + name], colors[name], font);
 }
 
-/** Writes the indices wherever there is room before they change again. */
+/**
+ * Writes the indices wherever there is room before they change again.
+ *
+ * @param {ServerLane} lane
+ */
 export function drawProgress(lane) {
   if (lane.height < PROGRESS_NEEDS - 14) return;
   const y = progressY(lane);

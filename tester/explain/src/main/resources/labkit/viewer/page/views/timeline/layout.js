@@ -1,6 +1,7 @@
 // The layout of the lanes.
 
 import { sum } from '../../lib/lists.js';
+import { required } from '../../lib/required.js';
 import {
   isConcerned,
   isGroupInView,
@@ -57,6 +58,10 @@ export function layOut() {
   const more = isRoomLeft ? Math.max(0, Math.min(6, left / smallLanes)) : 0;
 
   let y = AXIS;
+  /**
+   * @param {Lane} lane
+   * @param {number} height
+   */
   const place = (lane, height) => {
     Object.assign(lane, { y, height });
     y += height;
@@ -67,23 +72,31 @@ export function layOut() {
   y += 4;
   view.stripsY = y;
   y += strips * STRIP;
-  for (const lane of lanes) if (lane.phases) Object.assign(lane, { y, height: 0 });
+  for (const lane of lanes) if ('phases' in lane) Object.assign(lane, { y, height: 0 });
   shards.forEach((lane, i) => place(lane, shardHeights[i] + more));
   for (const lane of lanes) {
-    if (groups.includes(lane)) place(lane, GROUP_LANE + more);
-    if (servers.includes(lane))
+    if (lane.kind === 'group' && groups.includes(lane)) place(lane, GROUP_LANE + more);
+    if (lane.kind === 'server' && servers.includes(lane))
       place(lane, small.includes(lane) ? GROUP_LANE + more : serverHeight);
   }
   view.bottom = y;
 }
 
-/** Whether it is the store beside groups of replicas: there is little to tell of it. */
+/**
+ * Whether it is the store beside groups of replicas: there is little to tell of it.
+ *
+ * @param {ServerLane} lane
+ */
 const isWithoutLog = ({ phases }) =>
   areSeveralGroups() && phases.every(({ role }) => role === 'RUNNING' || role === 'DOWN');
 
 // Makes lanes as high as possible. If there is too little room, clients without operations in view
 // become thin lines, or disappear if a key is selected. Clients that the verdict mentions get their
 // height first.
+/**
+ * @param {Lane[]} clients
+ * @param {number} room
+ */
 function clientHeights(clients, room) {
   const folded = new Set(
     clients
@@ -95,7 +108,7 @@ function clientHeights(clients, room) {
     clients.filter((lane) => !folded.has(lane)),
     room,
   );
-  return clients.map((lane) => (folded.has(lane) ? 0 : heights.shift()));
+  return clients.map((lane) => (folded.has(lane) ? 0 : required(heights.shift())));
 }
 
 const MANY_WAIT = 5;
@@ -103,12 +116,18 @@ const MANY_WAIT = 5;
 /**
  * Whether a lane has only waiting operations. Of many such lanes only one is shown, with their
  * number.
+ *
+ * @param {Lane} lane
  */
 const waitsOnly = (lane) =>
   pane.waiting.size > MANY_WAIT &&
   callsNow(lane, (_, i) => pane.waiting.has(i)) &&
   !callsNow(lane, (_, i) => !pane.waiting.has(i));
 
+/**
+ * @param {Lane[]} clients
+ * @param {number} room
+ */
 function heightsOf(clients, room) {
   const rest = shown.key === '' ? 4 : 0;
   const busy = clients.map(
@@ -128,7 +147,12 @@ function heightsOf(clients, room) {
   return heights.map((height, i) => height * (first[i] ? firstShare : share));
 }
 
-/** Whether a client has such an operation in view. */
+/**
+ * Whether a client has such an operation in view.
+ *
+ * @param {Lane} lane
+ * @param {(operation: Operation, index: number) => boolean} isSuch
+ */
 function callsNow(lane, isSuch) {
   const [first, end] = operationsInView(lane);
   for (let i = first; i < end; i++) {
@@ -139,6 +163,7 @@ function callsNow(lane, isSuch) {
   return false;
 }
 
+/** @param {Lane} lane */
 export const operationsInView = (lane) =>
   reachingIntoView(lane.latestMicros, (i) => data.operations[lane.operations[i]].fromMicros);
 
@@ -147,7 +172,11 @@ export function stripKinds() {
   return [...new Set(data.bands.map((band) => band.kind))];
 }
 
-/** The place of an operation. */
+/**
+ * The place of an operation.
+ *
+ * @param {number} i
+ */
 export function operationBox(i) {
   const operation = data.operations[i];
   const { lane } = operation;
@@ -161,7 +190,11 @@ export function operationBox(i) {
   };
 }
 
-/** The bar of a server's roles. Below it are the row of marks and the row of indices, if they fit. */
+/**
+ * The bar of a server's roles. Below it are the row of marks and the row of indices, if they fit.
+ *
+ * @param {Lane} lane
+ */
 export function roleBar(lane) {
   const isAlone = lane.height < PROGRESS_NEEDS - 14;
   const height = isAlone
@@ -171,15 +204,24 @@ export function roleBar(lane) {
   return { y1: y, y2: y + height };
 }
 
+/** @param {Lane} lane */
 export const marksY = (lane) =>
   lane.kind === 'server' ? roleBar(lane).y2 + 8 : lane.y + lane.height / 2;
 export const MARKS_NEED = 30;
 export const PROGRESS_NEEDS = 40;
 
-/** The row of indices, which is the row of marks if there is no room for another. */
+/**
+ * The row of indices, which is the row of marks if there is no room for another.
+ *
+ * @param {Lane} lane
+ */
 export const progressY = (lane) => roleBar(lane).y2 + (lane.height < PROGRESS_NEEDS ? 8 : 20);
 
-/** Whether a client moves a shown shard in the time in view. */
+/**
+ * Whether a client moves a shown shard in the time in view.
+ *
+ * @param {Lane} lane
+ */
 function movesNow(lane) {
   const { from, lane: laneOfParty, sentMicros, endsMicros } = data.messages;
   for (const i of pane.shardMoves) {
@@ -189,7 +231,11 @@ function movesNow(lane) {
   return false;
 }
 
-/** The lane of the shard that a mark is about, if it is shown. */
+/**
+ * The lane of the shard that a mark is about, if it is shown.
+ *
+ * @param {PageData.Mark} mark
+ */
 export function laneOfShard(mark) {
   const lane = laneOf('shard', mark.shard);
   return lane && lane.height > 0 ? lane : undefined;

@@ -7,11 +7,15 @@ import { roleBar } from './layout.js';
 
 const LONGEST_LOST = 40; // pixels
 
+/** @param {number} i */
 export const isLost = (i) => data.messages.lostMicros[i] >= 0;
 
 /**
  * The paths of a request and its reply. Each ends in an arrow, in a cross if lost, or open if
  * unknown.
+ *
+ * @param {number} i
+ * @returns {Leg[]}
  */
 export function legs(i) {
   const { from, to, lane, sentMicros, deliveredMicros, answeredMicros, arrivedMicros } =
@@ -24,6 +28,14 @@ export function legs(i) {
   return [there, { ...leg(receiver, sender, beginMicros, arrivedMicros[i], i), isReply: true }];
 }
 
+/**
+ * @param {Lane} begin
+ * @param {Lane} end
+ * @param {number} departedMicros
+ * @param {number} arrivedMicros
+ * @param {number} i
+ * @returns {Leg}
+ */
 function leg(begin, end, departedMicros, arrivedMicros, i) {
   const isDown = begin.y < end.y;
   const [y1, y2] = [edge(begin, isDown), edge(end, !isDown)];
@@ -38,6 +50,10 @@ function leg(begin, end, departedMicros, arrivedMicros, i) {
   return { x1, y1, x2: x1 + 8, y2: y1 + Math.sign(y2 - y1) * 8, end: 'open' };
 }
 
+/**
+ * @param {Lane} lane
+ * @param {boolean} isBottom
+ */
 function edge(lane, isBottom) {
   if (lane.kind !== 'server') return lane.y + (isBottom ? lane.height - 2 : 2);
   const bar = roleBar(lane);

@@ -11,6 +11,7 @@ import { isTaken } from './labels.js';
 import { MARKS_NEED, marksY } from './layout.js';
 import { BOLD, widthOf, write, writeOver } from './paint.js';
 
+/** @param {Lane} lane */
 export function drawMarks(lane) {
   if (lane.kind === 'server' && lane.height < MARKS_NEED) return;
   const y = marksY(lane);
@@ -32,6 +33,12 @@ export function drawMarks(lane) {
 const OWN_MARKS = ['ANNOTATION', 'LOG'];
 const LEAST_OWN = 70;
 
+/**
+ * @param {PageData.Mark} mark
+ * @param {number} x
+ * @param {number} y
+ * @param {number} room
+ */
 function writeMark({ kind, text }, x, y, room) {
   if (kind === 'ERROR') return 0;
   const said = beginning(firstLine(text), 300);
@@ -49,6 +56,7 @@ const RARE_MARKS = ['ERROR', 'START', 'CRASH', 'ELECTION'];
 const MARK_WIDTH = 9;
 const MAX_COLORED = 30; // if there are more marks, only the rare ones have colors
 
+/** @param {Lane} lane */
 function marksInView(lane) {
   const { marks } = lane;
   const [first, end] = placesInView(marks.length, (place) => data.marks[marks[place]].atMicros);
@@ -72,9 +80,12 @@ function marksInView(lane) {
   return places;
 }
 
+/** @param {number} i */
 const isRare = (i) => RARE_MARKS.includes(data.marks[i].kind);
 
+/** @param {number[]} inView */
 function rareMarks(inView) {
+  /** @type {Record<string, number>} */
   const lastX = {};
   const rare = [];
   for (const i of inView) {

@@ -1,5 +1,6 @@
 // Draws messages as arrows between the lanes of their senders and receivers.
 
+import { required } from '../../lib/required.js';
 import { isUneventful } from '../../data/service.js';
 import {
   concernedShards,
@@ -18,6 +19,10 @@ import { isInside, overlap } from './labels.js';
 import { isLost, legs } from './legs.js';
 import { FONT, fit, line, pen, widthOf, writeOver } from './paint.js';
 
+/** @typedef {{color: string, isDashed?: boolean, lines: PenPath, arrows: PenPath}} Bundle */
+/** @typedef {{groups: Record<string, Bundle>, crosses: PenPath}} Paths */
+/** @typedef {Map<string, {place: number, top: number, bottom: number}[]>} Fans */
+
 const MAX_ARROWS = 1500;
 const MAX_CLEAR = 300; // the most arrows that are still readable together
 const MAX_BESIDE = 60; // the same beside highlighted messages
@@ -26,7 +31,11 @@ export const MAX_TEXTS = 60;
 // Kinds of messages that are rare but important.
 const RARE_KINDS = ['REQUEST_VOTE', 'INSTALL_SNAPSHOT'];
 
-/** Draws as many messages as arrows as stay readable, and bars for the others. */
+/**
+ * Draws as many messages as arrows as stay readable, and bars for the others.
+ *
+ * @param {number[]} messages
+ */
 export function drawMessages(messages) {
   const { arrows, rest } = chosen(messages.filter((i) => !pane.focusedMessages.has(i)));
   // Selects by the message's number and a power of two, so that the same arrows stay while moving.
@@ -61,6 +70,8 @@ export function messagesInView() {
  * Selects the messages that become arrows: all, or as many groups as stay readable together. Shard
  * moves come first, starting with the shards involved in the failure. If the verdict concerns client
  * messages, they come next and the limit is lower; otherwise elections and snapshots come next.
+ *
+ * @param {number[]} inView
  */
 function chosen(inView) {
   const areBeside = data.focus.operations.length > 0 && pane.focusedMessages.size > 0;
@@ -70,17 +81,22 @@ function chosen(inView) {
   }
   const { kinds, kind, from, lane } = data.messages;
   const isRare = kinds.map(({ what }) => RARE_KINDS.includes(what));
+  /** @type {number[][]} */
   const groups = [[], [], [], [], []];
   const [clients, elections] = areBeside ? [2, 3] : [3, 2];
   const concerned = concernedShards();
+  /** @param {number} shard */
   const isFirst = (shard) => concerned.has(shard) || shown.key !== '';
+  /** @param {number} i */
   const rank = (i) => {
     if (isStepOfShown(i)) return isFirst(data.messages.shard[i]) ? 0 : 1;
     if (lane[from[i]].kind === 'client') return clients;
     return isRare[kind[i]] ? elections : 4;
   };
   for (const i of inView) groups[rank(i)].push(i);
+  /** @type {number[]} */
   const arrows = [];
+  /** @type {number[]} */
   const rest = [];
   for (const group of groups) {
     const isClear = rest.length === 0 && arrows.length + group.length <= most;
@@ -90,6 +106,10 @@ function chosen(inView) {
 }
 
 // Lost messages are only left out if their cross would cover another one.
+/**
+ * @param {number} i
+ * @param {Set<string>} crossed
+ */
 function isNewCross(i, crossed) {
   const { from, to, sentMicros } = data.messages;
   const place = `${from[i]} ${to[i]} ${Math.round(xOf(sentMicros[i]) / 5)}`;
@@ -98,7 +118,12 @@ function isNewCross(i, crossed) {
   return true;
 }
 
-/** The color of a path: for lost messages, for granted or refused votes, else by kind. */
+/**
+ * The color of a path: for lost messages, for granted or refused votes, else by kind.
+ *
+ * @param {number} i
+ * @param {Leg} way
+ */
 function wayColor(i, way) {
   const { kind, kinds, agreed } = data.messages;
   if (way.end === 'cross') return 'cut';
@@ -110,15 +135,23 @@ function wayColor(i, way) {
 }
 
 // Fixed colors, so that a kind of message looks the same on all pages.
+/** @type {Partial<Record<RaftMessage.Kind, number>>} */
 const KIND_COLORS = { APPEND_ENTRIES: 0, REQUEST_VOTE: 1, INSTALL_SNAPSHOT: 2 };
+/** @type {Record<string, number>} */
 const CLIENT_COLORS = { get: 3, put: 5 };
 
+/** @param {PageData.MessageKind} kind */
 export function kindColor({ name, what }) {
   const known = KIND_COLORS[what] ?? CLIENT_COLORS[name.toLowerCase()];
-  const code = [...name].reduce((sum, letter) => sum + letter.codePointAt(0), 0);
+  const code = [...name].reduce((sum, letter) => sum + required(letter.codePointAt(0)), 0);
   return 'message-' + (known ?? 3 + (code % 3));
 }
 
+/**
+ * @param {number} i
+ * @param {Paths} paths
+ * @param {Fans | null} fans
+ */
 function addMessage(i, { groups, crosses }, fans) {
   for (const way of legs(i)) {
     if (fans) spread(way, fans);
@@ -137,13 +170,19 @@ function addMessage(i, { groups, crosses }, fans) {
 const FAN = 4; // pixels
 const MAX_FANNED = 6;
 
-/** Moves a path aside a little if it would cover another one. */
+/**
+ * Moves a path aside a little if it would cover another one.
+ *
+ * @param {Leg} way
+ * @param {Fans} fans
+ */
 function spread(way, fans) {
   const [x1, x2] = [Math.round(way.x1 / FAN), Math.round(way.x2 / FAN)];
   const [top, bottom] = [Math.min(way.y1, way.y2), Math.max(way.y1, way.y2)];
   const fan = x1 + ' ' + x2;
   const others = fans.get(fan) ?? [];
   fans.set(fan, others);
+  /** @param {number} place */
   const isFree = (place) =>
     !others.some(
       (other) => other.place === place && other.top < bottom - 1 && other.bottom > top + 1,
@@ -155,6 +194,10 @@ function spread(way, fans) {
   way.x2 += place * FAN;
 }
 
+/**
+ * @param {PenPath} path
+ * @param {Leg} way
+ */
 function addArrow(path, { x1, y1, x2, y2 }, size = 7) {
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
   const [x, y] = [((x2 - x1) / length) * size, ((y2 - y1) / length) * size];
@@ -163,6 +206,11 @@ function addArrow(path, { x1, y1, x2, y2 }, size = 7) {
   path.lineTo(x2 - x - 0.43 * y, y2 - y + 0.43 * x);
 }
 
+/**
+ * @param {PenPath} path
+ * @param {number} x
+ * @param {number} y
+ */
 function addCross(path, x, y) {
   path.moveTo(x - 4, y - 4);
   path.lineTo(x + 4, y + 4);
@@ -170,6 +218,7 @@ function addCross(path, x, y) {
   path.lineTo(x + 4, y - 4);
 }
 
+/** @param {Paths} paths */
 function stroke({ groups }) {
   for (const { color, isDashed, lines, arrows } of Object.values(groups)) {
     pen.strokeStyle = pen.fillStyle = colors[color];
@@ -180,6 +229,7 @@ function stroke({ groups }) {
   }
 }
 
+/** @param {PenPath} crosses */
 export function drawCrosses(crosses) {
   pen.strokeStyle = colors.cut;
   pen.lineWidth = 2;
@@ -187,7 +237,11 @@ export function drawCrosses(crosses) {
   pen.lineWidth = 1;
 }
 
-/** Writes the text of each message beside the beginning of its arrow if there is room. */
+/**
+ * Writes the text of each message beside the beginning of its arrow if there is room.
+ *
+ * @param {number[]} inView
+ */
 export function writeMessages(inView) {
   const taken = [...drawn.texts, ...drawn.boxes.filter(({ type }) => type !== 'band')];
   const beside = new Set(inView);
@@ -203,6 +257,10 @@ export function writeMessages(inView) {
   }
 }
 
+/**
+ * @param {string} text
+ * @param {Leg} way
+ */
 function textBox(text, { x1, y1, x2, y2 }) {
   const share = Math.min(0.5, 12 / Math.max(1, Math.abs(y2 - y1)));
   const x = x1 + (x2 - x1) * share + 6;
@@ -213,7 +271,11 @@ function textBox(text, { x1, y1, x2, y2 }) {
 
 // ---- Highlighted messages
 
-/** Draws the messages that belong to the error in bold. */
+/**
+ * Draws the messages that belong to the error in bold.
+ *
+ * @param {number[]} messages
+ */
 export function drawFocusedMessages(messages) {
   for (const i of messages) drawBold(i, 'error', 2.5);
   drawn.focusedMessages = messages.length;
@@ -231,11 +293,20 @@ export function drawFollowedMessages() {
   drawn.followedMessages = attempts.length;
 }
 
-/** Draws the selected message even if filters hide it, unless its lanes are hidden. */
+/**
+ * Draws the selected message even if filters hide it, unless its lanes are hidden.
+ *
+ * @param {number} i
+ */
 export function drawSelectedMessage(i) {
   if (hasLanes(i)) drawBold(i, 'hit', 3);
 }
 
+/**
+ * @param {number} i
+ * @param {string} color
+ * @param {number} width
+ */
 function drawBold(i, color, width) {
   pen.lineWidth = width;
   pen.strokeStyle = pen.fillStyle = colors[color];

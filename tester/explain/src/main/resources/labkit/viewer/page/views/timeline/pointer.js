@@ -2,6 +2,7 @@
 
 import { element } from '../../lib/dom.js';
 import { begunAt } from '../../lib/lists.js';
+import { required } from '../../lib/required.js';
 import { at, beginning, long, oneLine, withoutEmpty } from '../../lib/text.js';
 import { setCursor, stopPlaying } from '../../state/cursor.js';
 import { redraw } from '../../state/frames.js';
@@ -27,6 +28,7 @@ export function startPointer() {
     showTip();
   };
   canvas.onpointerleave = () => (element('tooltip').hidden = true);
+  /** @param {PointerEvent} event */
   const centre = (event) => {
     if (event.type === 'pointermove' && event.buttons === 0) return;
     const halfMicros = (view.toMicros - view.fromMicros) / 2;
@@ -37,6 +39,7 @@ export function startPointer() {
   element('overview').onpointermove = centre;
 }
 
+/** @param {WheelEvent} event */
 function onWheel(event) {
   event.preventDefault();
   const unit = event.deltaMode === 0 ? 1 : 30;
@@ -47,10 +50,14 @@ function onWheel(event) {
   }
 }
 
-/** Dragging moves the picture or marks a range of time. A click selects. */
+/**
+ * Dragging moves the picture or marks a range of time. A click selects.
+ *
+ * @param {PointerEvent} event
+ */
 function onDown(event) {
   if (event.button !== 0) return;
-  const canvas = event.target;
+  const canvas = element('lanes');
   const begin = {
     x: event.offsetX,
     y: enterAt(event.offsetY),
@@ -61,6 +68,7 @@ function onDown(event) {
   let hasMoved = false;
   canvas.setPointerCapture(event.pointerId);
   element('tooltip').hidden = true;
+  /** @param {PointerEvent} event */
   const onMove = ({ offsetX }) => {
     hasMoved ||= Math.abs(offsetX - begin.x) > 3;
     if (!hasMoved) return;
@@ -88,6 +96,8 @@ function onDown(event) {
 /**
  * A click selects the item there, and sets the time cursor: to the item's moment, if it has one, since
  * its label may be far from it; else to the clicked time.
+ *
+ * @param {Point} place
  */
 function pointAt(place) {
   if (place.x > view.width || clickName(place)) return;
@@ -111,7 +121,11 @@ function showTip() {
   box.style.top = (isLow ? top - box.offsetHeight - 10 : top + 16) + 'px';
 }
 
-/** The text of the tooltip. */
+/**
+ * The text of the tooltip.
+ *
+ * @param {Item} one
+ */
 function tip(one) {
   const { type, server } = one;
   const { fromMicros, toMicros } = spanOf(one);
@@ -119,7 +133,8 @@ function tip(one) {
   if (type === 'message') lines.push(oneLine(beginning(data.messages.outcome[one.index], 300)));
   if (type === 'mark') lines.push(data.marks[one.index].code ?? '');
   if (type === 'message') lines.push(data.messages.code[one.index]);
-  if (type === 'role') lines.push(indicesAt(laneOf('server', server), microsAt(pointer.x)));
+  if (type === 'role')
+    lines.push(indicesAt(required(laneOf('server', server)), microsAt(pointer.x)));
   lines.push(
     at(fromMicros, 10) +
       (toMicros > fromMicros ? ` to ${at(toMicros, 10)}, ${long(toMicros - fromMicros)}` : ''),
@@ -127,11 +142,19 @@ function tip(one) {
   return withoutEmpty(lines).join('\n');
 }
 
+/**
+ * @param {ServerLane} lane
+ * @param {number} micros
+ */
 function indicesAt({ progress }, micros) {
   const step = begunAt(progress, micros);
   return step ? `committed ${step.commit}, applied ${step.applied} at that time` : '';
 }
 
+/**
+ * @param {number} x
+ * @param {number} y
+ */
 function itemAt(x, y) {
   const box = drawn.boxes.findLast(
     (each) => x >= each.x1 - 1 && x <= each.x2 + 1 && y >= each.y1 && y <= each.y2,
@@ -143,6 +166,11 @@ function itemAt(x, y) {
   return box ? item(box.type, box.index, box.server) : null;
 }
 
+/**
+ * @param {number} x
+ * @param {number} y
+ * @param {number} reach
+ */
 function nearest(x, y, reach) {
   let best = null;
   for (const segment of drawn.segments) {
@@ -155,6 +183,11 @@ function nearest(x, y, reach) {
   return best;
 }
 
+/**
+ * @param {Box} leg
+ * @param {number} x
+ * @param {number} y
+ */
 function distanceTo({ x1, y1, x2, y2 }, x, y) {
   const [dx, dy] = [x2 - x1, y2 - y1];
   const share = ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1);

@@ -8,6 +8,7 @@ import { colors } from '../colors.js';
 import { SHARD_LANE_WITH_STEPS } from './layout.js';
 import { BOLD, fillBox, firstFitting, hatching, line, widthOf, write, writeOver } from './paint.js';
 
+/** @param {ShardLane} lane */
 export function drawShard(lane) {
   const hasSteps = lane.height >= SHARD_LANE_WITH_STEPS;
   const [y1, y2] = [lane.y + 1, lane.y + (hasSteps ? 17 : lane.height - 1)];
@@ -15,12 +16,21 @@ export function drawShard(lane) {
   if (hasSteps) drawMoveSteps(lane, y2 + 7);
 }
 
-/** The colors of the ground and the text. It is an error if several groups serve a shard. */
+/**
+ * The colors of the ground and the text. It is an error if several groups serve a shard.
+ *
+ * @param {ShardOwners.Phase} phase
+ */
 function shardColors({ serving, missing }) {
   if (serving.length === 0) return ['paper', missing ? 'error' : 'ink'];
   return serving.length > 1 ? ['error', 'on-error'] : ['group-' + (serving[0] % 5), 'on-result'];
 }
 
+/**
+ * @param {ShardLane} lane
+ * @param {number} i
+ * @param {Box} box
+ */
 function drawPhase(lane, i, { x1, y1, x2, y2 }) {
   const phase = lane.phases[i];
   const { serving, missing } = phase;
@@ -40,7 +50,12 @@ function drawPhase(lane, i, { x1, y1, x2, y2 }) {
   drawn.boxes.push({ ...item('shard', i, lane.number), x1, y1, x2, y2 });
 }
 
-/** Writes the steps where there is room; each has a tick. */
+/**
+ * Writes the steps where there is room; each has a tick.
+ *
+ * @param {ShardLane} lane
+ * @param {number} y
+ */
 function drawMoveSteps(lane, y) {
   const { steps } = lane;
   const [first, end] = placesInView(steps.length, (i) => steps[i].atMicros);

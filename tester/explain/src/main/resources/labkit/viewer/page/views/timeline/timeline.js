@@ -3,7 +3,7 @@
 import { element, setAria } from '../../lib/dom.js';
 import { at } from '../../lib/text.js';
 import { TYPES, isSame, spanOf } from '../../state/items.js';
-import { drawn, enter, lanes, pane, setDrawn, visibleLanes } from '../../state/pane.js';
+import { drawn, enter, forgetDrawn, lanes, pane, visibleLanes } from '../../state/pane.js';
 import { joinLanes, panes, placePanes, selectedPane } from '../../state/panes.js';
 import { cursor, isBeside, selected } from '../../state/place.js';
 import { pointer } from '../../state/pointing.js';
@@ -54,31 +54,9 @@ export function drawTimeline() {
   view.height = pane.height;
 }
 
-/** Notes nothing yet of what is drawn. */
-function startDrawn() {
-  setDrawn({
-    boxes: [], // the places of items, the topmost last
-    segments: [], // message segments
-    operations: 0,
-    marks: 0,
-    marksLeftOut: 0,
-    messages: 0,
-    lost: 0,
-    every: 1,
-    bars: 0,
-    focusedMessages: 0,
-    followedMessages: 0,
-    labels: [],
-    said: [],
-    texts: [],
-    taken: [],
-    phases: [],
-  });
-}
-
 /** Draws the run of the current pane. */
 function drawRun() {
-  startDrawn();
+  forgetDrawn();
   joinLanes();
   layOut();
   pen.textBaseline = 'middle';
@@ -129,7 +107,11 @@ function drawSelected() {
   strokeBox(colors.hit, x1 - 2, y1 - 2, x2 - x1 + 4, y2 - y1 + 4, 3);
 }
 
-/** The place of an item that is hidden or too small to be drawn. */
+/**
+ * The place of an item that is hidden or too small to be drawn.
+ *
+ * @param {Item} one
+ */
 function placeInLane(one) {
   const { y, height } = TYPES[one.type].lane(one);
   const { fromMicros, toMicros } = spanOf(one);
@@ -153,6 +135,7 @@ function sayThinned() {
       : '';
 }
 
+/** @type {number | undefined} */
 let ratio; // devicePixelRatio when the canvas was fitted
 
 export function fitCanvas() {

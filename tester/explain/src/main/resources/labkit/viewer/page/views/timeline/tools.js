@@ -1,6 +1,7 @@
 // The timeline's tools: filters, search and zoom.
 
 import { element, html } from '../../lib/dom.js';
+import { required } from '../../lib/required.js';
 import { beginning, withoutEmpty } from '../../lib/text.js';
 import { MARKS, RESULTS } from '../../data/names.js';
 import { groupOf } from '../../data/run.js';
@@ -27,7 +28,7 @@ export function fillTools() {
 
 function fillKinds() {
   const { kinds, empty, from } = data.messages;
-  const add = (...what) => chip('kinds', ...what);
+  const add = chip.bind(null, 'kinds');
   kinds.forEach((kind, i) =>
     add(kind.name, true, (on) => (shown.kinds[i] = on), symbol('line', kindColor(kind))),
   );
@@ -45,7 +46,8 @@ function fillMarks() {
   const counts = Object.entries(markCounts()).filter(([kind]) => kind !== 'ERROR');
   for (const [kind, count] of counts) {
     const { sign, name, color } = MARKS[kind];
-    const change = (on) => (shown.marks[kind] = on);
+    /** @param {boolean} isOn */
+    const change = (isOn) => (shown.marks[kind] = isOn);
     const label = chip('marks', name, shown.marks[kind], change, symbol('', color, sign));
     label.title = `${count} in this run`;
   }
@@ -59,7 +61,7 @@ function fillServers() {
       const label = chip('servers', `group ${group}`, isGroupOpen(group), (on) =>
         showGroup(group, on),
       );
-      label.querySelector('input').dataset.group = String(group);
+      required(label.querySelector('input')).dataset.group = String(group);
     }
     if (data.shards.length > 0 && shown.key !== '') {
       chip('servers', 'all shards', false, (on) => (shown.allShards = on));
@@ -79,7 +81,15 @@ function fillClients() {
   chip('others', `${others} uninvolved clients`, false, (on) => (shown.allClients = on));
 }
 
-/** Adds a check box with a name and an optional symbol to the element with this id. */
+/**
+ * Adds a check box with a name and an optional symbol to the element with this id.
+ *
+ * @param {string} id
+ * @param {string} name
+ * @param {boolean} isOn
+ * @param {(isOn: boolean) => void} change
+ * @param {HTMLElement} [picture]
+ */
 function chip(id, name, isOn, change, picture) {
   const box = html('input', { type: 'checkbox', checked: isOn && '' });
   box.onchange = () => {
@@ -91,6 +101,10 @@ function chip(id, name, isOn, change, picture) {
   );
 }
 
+/**
+ * @param {string} classes
+ * @param {string} color
+ */
 function symbol(classes, color, sign = '') {
   const made = html('i', { class: classes }, sign);
   made.style.color = `var(--${color})`;
@@ -148,6 +162,7 @@ export function startTools() {
       element('filters').open = false;
   });
   const find = element('find');
+  /** @type {number | undefined} */
   let waiting;
   find.oninput = () => {
     clearTimeout(waiting);
