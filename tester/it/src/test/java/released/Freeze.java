@@ -80,9 +80,9 @@ final class Freeze {
 
   /** Lets later kits recognize this release's contracts, starter code and solutions. */
   private static void listFingerprints(String commit, Release programs) throws IOException {
-    extend(
+    Files.write(
         Path.of("tester/engine/src/main/resources", ReleasedContracts.LIST),
-        fingerprints(CURRENT.mainSources(), KitFiles::isContract));
+        new TreeSet<>(fingerprints(CURRENT.mainSources(), KitFiles::isContract)));
     Path copies = Path.of("tester/grading/src/main/resources/labkit/course/copies");
     extend(copies.resolve("released-skeletons.txt"), fingerprints(CURRENT.skeletons(), _ -> true));
     Path solutions = copies.resolve(Fingerprints.RELEASED_SOLUTIONS);

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Stores a key/value history as JSON lines, one for each call and each return.
  *
  * <pre>{@code
+ * {"format":1}
  * {"seq":17,"t":1.301,"ev":"call","op":12,"client":3,"f":"put","key":"k","val":"a","ver":4}
  * {"seq":18,"t":1.305,"ev":"return","op":12,"err":"OK"}
  * {"seq":19,"t":1.311,"ev":"call","op":13,"client":2,"f":"get","key":"k"}
@@ -40,8 +41,7 @@ import org.jspecify.annotations.Nullable;
  * fields and blank lines are ignored, and lines may come in any order. An operation without a
  * return is pending.
  *
- * <p>This is format 1. Its header line, {@code {"format":1}}, is optional, and we do not write it
- * because older kits reject it. Any later format must start with such a header.
+ * <p>A file without the first line has format 1.
  */
 public final class HistoryFile {
 
@@ -117,7 +117,9 @@ public final class HistoryFile {
     if (folder != null) {
       Files.createDirectories(folder);
     }
-    List<Line> lines = new ArrayList<>();
+    Line header = new Line();
+    header.format = FORMAT;
+    List<Line> lines = new ArrayList<>(List.of(header)); // sorts first, since it has no seq
     for (Operation<KvInput, KvOutput> operation : history) {
       lines.add(callLine(operation));
       operation.returned().ifPresent(answer -> lines.add(returnLine(operation.id(), answer)));

@@ -50,6 +50,7 @@ class HistoryFileTest {
     HistoryFile.write(file, history.operations());
 
     assertThat(HistoryFile.read(file)).isEqualTo(history.operations());
+    assertThat(Files.readAllLines(file)).startsWith("{\"format\":1}");
   }
 
   @Test

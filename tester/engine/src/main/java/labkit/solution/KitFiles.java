@@ -196,7 +196,7 @@ public final class KitFiles {
 
   /**
    * Given the copies' locations by relative path, returns the locations of those whose code matches
-   * neither the kit's original nor a released version of it.
+   * neither the kit's original nor the last release's.
    */
   static List<Path> editedCopies(Map<Path, Path> copies) {
     return copies.entrySet().stream()
@@ -244,8 +244,8 @@ public final class KitFiles {
   }
 
   /**
-   * Whether the file is a contract, and this text's code matches neither the current version nor a
-   * released one. Comments and formatting do not count.
+   * Whether the file is a contract, and this text's code matches neither the current version nor
+   * the last release's. Comments and formatting do not count.
    */
   public static boolean isEditedContract(Path file, String text) {
     return isContract(file)

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import labkit.Resources;
 
 /**
- * Recognizes every released version of every contract, so that a student who started from an older
- * handout is not told about changes that they never made. {@code make freeze} maintains the list.
+ * Recognizes the last release's contracts, so that a student who started from its handout is not
+ * told about changes that they never made. {@code make freeze} replaces the list.
  */
 public final class ReleasedContracts {
 

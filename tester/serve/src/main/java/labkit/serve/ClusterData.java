@@ -21,14 +21,8 @@ import labkit.serve.StateFormat.UnreadableException;
  * §5.4).
  *
  * @param initialProgress what the {@link ClusterFile} will start with; empty if it exists
- * @param changedProgress the records of an existing {@link ClusterFile} that an {@link Upgrade}
- *     will replace
  */
-record ClusterData(
-    Layout layout,
-    UUID id,
-    List<Progress> initialProgress,
-    Map<Integer, Progress> changedProgress) {
+record ClusterData(Layout layout, UUID id, List<Progress> initialProgress) {
 
   /** Returns what {@link #open} would find, without creating or changing anything. */
   static synchronized ClusterData inspect(Layout layout) throws ServeException {
@@ -58,12 +52,9 @@ record ClusterData(
         if (!cluster.initialProgress.isEmpty()) {
           file.initialize(cluster.id, cluster.initialProgress);
         }
-        for (Map.Entry<Integer, Progress> change : cluster.changedProgress.entrySet()) {
-          file.writeProgress(change.getKey(), change.getValue());
-        }
         file.sync(storage);
         storage.syncFolder(layout.data());
-        return new ClusterData(layout, cluster.id, List.of(), Map.of());
+        return new ClusterData(layout, cluster.id, List.of());
       }
     } catch (IOException e) {
       throw ServeException.cannotUse(layout.data(), e);
@@ -84,8 +75,7 @@ record ClusterData(
         return fromStateFiles(layout);
       }
       requireServers(layout, header.get().servers());
-      return new ClusterData(
-          layout, header.get().id(), List.of(), Upgrade.findChanges(layout, file));
+      return new ClusterData(layout, header.get().id(), List.of());
     } catch (UnreadableException e) {
       throw unreadableClusterFile(layout, e);
     }
@@ -117,16 +107,13 @@ record ClusterData(
     }
     if (!owners.isEmpty()) {
       return new ClusterData(
-          layout, commonId(layout, owners), progress.subList(0, layout.servers()), Map.of());
+          layout, commonId(layout, owners), progress.subList(0, layout.servers()));
     }
     if (!problems.isEmpty()) {
       throw problems.getFirst();
     }
     return new ClusterData(
-        layout,
-        UUID.randomUUID(),
-        Collections.nCopies(layout.servers(), Progress.NEVER_RAN),
-        Map.of());
+        layout, UUID.randomUUID(), Collections.nCopies(layout.servers(), Progress.NEVER_RAN));
   }
 
   private static UUID commonId(Layout layout, Map<Integer, Owner> owners) throws ServeException {
@@ -205,10 +192,6 @@ record ClusterData(
     if (!initialProgress.isEmpty()) {
       return initialProgress.get(replica);
     }
-    Progress changed = changedProgress.get(replica);
-    if (changed != null) {
-      return changed;
-    }
     try (ClusterFile file = new ClusterFile(layout.clusterFile())) {
       return file.readProgress(replica);
     } catch (IOException e) {
@@ -220,9 +203,7 @@ record ClusterData(
 
   private void requireOwner(int replica, Owner found, Progress expected) throws ServeException {
     if (!found.mayBelongTo(id, layout.servers())) {
-      throw found.hasClusterId()
-          ? refusal(replica, "belongs to another cluster")
-          : Upgrade.refusal(layout, replica);
+      throw refusal(replica, "belongs to another cluster");
     }
     if (found.replica() != replica) {
       throw new ServeException(
@@ -230,8 +211,21 @@ record ClusterData(
               .formatted(layout.folder(replica), found.replica()));
     }
     if (!found.hasClusterId() && !expected.allowsIncarnation(found.incarnation())) {
-      throw Upgrade.refusal(layout, replica);
+      throw unexpectedFormat1(replica);
     }
+  }
+
+  /** Such a file names no cluster and counts no writes, so only the user knows if it is current. */
+  private ServeException unexpectedFormat1(int replica) {
+    return new ServeException(
+        ("%s has format 1, and is not the file that %s expects. If you are sure that it is this"
+                + " replica's latest data, stop the service, move %s away, and start again. Otherwise"
+                + " it is an older copy, or belongs to another cluster; %s")
+            .formatted(
+                layout.stateFile(replica),
+                layout.clusterFile(),
+                layout.clusterFile().getFileName(),
+                Advice.forBadData(layout)));
   }
 
   private static Optional<String> describeLoss(Contents found, Progress expected) {

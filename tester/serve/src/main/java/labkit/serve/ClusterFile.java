@@ -26,8 +26,8 @@ import labkit.serve.StateFormat.UnreadableException;
  * progress = writes:64  incarnation:64  nextIncarnation:64  crc
  * </pre>
  *
- * <p>Each replica overwrites its own record in place, except during an {@link Upgrade}. The whole
- * file fits in one disk sector, so a power failure does not tear it.
+ * <p>Each replica overwrites its own record in place. The whole file fits in one disk sector, so a
+ * power failure does not tear it.
  */
 final class ClusterFile implements Closeable {
 
@@ -66,14 +66,6 @@ final class ClusterFile implements Closeable {
     /** Whether the replica must have a state file. */
     boolean hasData() {
       return writes > 0 || incarnation != 0;
-    }
-
-    /**
-     * Whether the replica may have served with a file in format 2. Version 1.2.0 of the kit also
-     * counted writes in format 1, so this is true for all the files that it recorded.
-     */
-    boolean isConverted() {
-      return writes > 0 && !equals(UNKNOWN);
     }
 
     boolean allowsIncarnation(long found) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Upgrades from format 1 that are interrupted, and runs of the older kit in between. */
+/** Data in format 1 opens, even if an earlier conversion was interrupted. */
 class UpgradeTest {
 
   private Layout layout;
@@ -75,8 +75,7 @@ class UpgradeTest {
     return states;
   }
 
-  /** Leaves files in format 1, as a run of version 1.1.0 would. */
-  private void runOldKit(List<Integer> replicas, String raftState) throws IOException {
+  private void writeFormat1(List<Integer> replicas, String raftState) throws IOException {
     for (int replica : replicas) {
       // The first record of a file has the same header as a later one.
       ByteBuffer rest = ByteBuffer.allocate(8 + raftState.length());
@@ -86,16 +85,6 @@ class UpgradeTest {
       file.put("RAFTLAB\n".getBytes(US_ASCII)).putInt(1).put(base);
       Files.write(FileTree.withParents(layout.stateFile(replica)), file.array());
     }
-  }
-
-  private List<Integer> readableByOldKit() throws ServeException {
-    List<Integer> replicas = new ArrayList<>();
-    for (int replica : all()) {
-      if (DataFolder.read(layout, replica).filter(it -> it.owner().hasClusterId()).isEmpty()) {
-        replicas.add(replica);
-      }
-    }
-    return replicas;
   }
 
   /** Returns false if the start had fewer steps, and so has finished. */
@@ -119,46 +108,29 @@ class UpgradeTest {
 
   @ParameterizedTest
   @CsvSource({"1, before", "3, before", "3, ''"})
-  void keepsWhatTheOldKitCommitsAfterAnyInterruption(int servers, String initial) throws Exception {
+  void keepsTheDataAfterAnyInterruption(int servers, String initial) throws Exception {
     layout = new Layout(servers, layout.port(), layout.data());
     boolean wasInterrupted = true;
     for (int step = 0; wasInterrupted; step++) {
       FileTree.delete(layout.data());
-      runOldKit(initial.isEmpty() ? List.of() : all(), initial);
+      writeFormat1(initial.isEmpty() ? List.of() : all(), initial);
       wasInterrupted = interruptStartAt(step);
-      List<Integer> old = readableByOldKit();
-      List<Integer> committers = old.size() > servers / 2 ? old : List.of();
-      runOldKit(committers, "after");
-      assertThat(runAll())
-          .as("step %d", step)
-          .isEqualTo(
-              all().stream().map(it -> committers.contains(it) ? "after" : initial).toList());
+      assertThat(runAll()).as("step %d", step).hasSize(servers).containsOnly(initial);
     }
   }
 
   @Test
-  void survivesTheKitsTakingTurns() throws Exception {
-    runOldKit(all(), "first");
-    ClusterData.open(layout, storage);
-    runOldKit(all(), "second");
-    run(0);
-    runOldKit(List.of(1, 2), "third");
-    assertThat(runAll()).containsExactly("second", "third", "third");
-  }
-
-  @Test
-  void asksBeforeTrustingAFileThatChangesAfterAMajorityHasConverted() throws Exception {
-    runOldKit(all(), "before");
+  void asksBeforeTrustingAFileThatChangesDuringTheConversion() throws Exception {
+    writeFormat1(all(), "before");
     run(1);
-    run(2);
-    runOldKit(List.of(0), "after");
+    writeFormat1(List.of(0), "after");
     followTheAdvice(0);
     assertThat(runAll()).containsExactly("after", "before", "before");
   }
 
   @Test
   void finishesAnUpgradeThatThePreviousReleaseBegan() throws Exception {
-    runOldKit(all(), "before");
+    writeFormat1(all(), "before");
     List<Progress> records = new ArrayList<>();
     for (int replica : all()) {
       Contents stored = DataFolder.read(layout, replica).orElseThrow();
@@ -168,29 +140,17 @@ class UpgradeTest {
       file.initialize(UUID.randomUUID(), records);
     }
     assertThat(run(0)).isEqualTo("before");
-    runOldKit(List.of(1, 2), "after");
+    writeFormat1(List.of(1, 2), "after");
     followTheAdvice(1);
     assertThat(runAll()).containsExactly("before", "after", "after");
   }
 
   @Test
-  void waitsForTheOldKitToStop() throws Exception {
-    runOldKit(all(), "before");
+  void refusesDataThatGoesMissingBeforeItIsConverted() throws Exception {
+    writeFormat1(all(), "before");
     ClusterData.open(layout, storage);
-    try (Closeable _ = DataFolder.lock(layout, 1, storage)) {
-      runOldKit(List.of(1), "after");
-      assertThatThrownBy(() -> run(0)).hasMessageContaining("in use");
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource({"true", "false"})
-  void stillRefusesMissingData(boolean wasNew) throws Exception {
-    runOldKit(wasNew ? List.of() : all(), "before");
-    ClusterData.open(layout, storage);
-    runOldKit(all(), "after");
     FileTree.delete(layout.folder(2));
-    assertThat(run(0)).isEqualTo("after");
+    assertThat(run(0)).isEqualTo("before");
     assertThatThrownBy(() -> run(2)).hasMessageContaining("is missing");
   }
 }
