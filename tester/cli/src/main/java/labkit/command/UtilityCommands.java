@@ -13,7 +13,6 @@ import labkit.files.FileTree;
 import labkit.runner.CheckHistoryCommand;
 import labkit.solution.SolutionCompiler;
 import labkit.solution.SolutionRejectedException;
-import labkit.solution.VerifierCommand;
 
 /** The targets that run no lab's tests, such as {@code help} and {@code clean}. */
 record UtilityCommands(
@@ -69,8 +68,7 @@ record UtilityCommands(
   private boolean checkSubmission() throws IOException, SolutionRejectedException {
     Path folder = Files.createTempDirectory(project.target().toAbsolutePath(), "check-");
     try {
-      SolutionCompiler.compileAll(project, variables.values(), folder);
-      return VerifierCommand.verify(project, folder, List.of());
+      return SolutionCompiler.checkSubmission(project, variables.values(), folder);
     } finally {
       FileTree.delete(folder);
     }

@@ -21,8 +21,8 @@ import labkit.usercode.UserCode;
 
 /**
  * Turns a solution's sources into classes that a worker can run: compiles, verifies and instruments
- * them, and then compiles the tests. Make, both graders and the mutation tools build in this way. A
- * subclass decides only where javac and the verifier run, and what it tells the user.
+ * them, and then compiles the tests. Make, both graders, handouts and the mutation tools build in
+ * this way. A subclass decides only where javac and the verifier run, and what it tells the user.
  */
 public abstract class Build {
 
@@ -115,7 +115,7 @@ public abstract class Build {
   }
 
   /** Fails if a class cannot be rewritten, as when a method is too large for the added calls. */
-  private List<String> instrument() throws IOException {
+  protected List<String> instrument() throws IOException {
     try {
       TaskInstrumenter.instrumentFolder(classes, libraries);
       return List.of();

@@ -73,17 +73,14 @@ public final class LabTestCheck {
     return false;
   }
 
-  /** Throws unless the tests compile for every lab that the solution implements. */
-  static void requireTestsCompile(Path classes, BuildRequest request)
-      throws SolutionRejectedException, IOException {
+  /** Why the tests of the labs that the solution implements do not compile; empty if they do. */
+  static List<String> problemsOf(Path classes, BuildRequest request) throws IOException {
     List<Path> classPath = new ArrayList<>(request.libraries());
     classPath.add(classes);
     List<Lab> labs = implementedLabs(request.project(), classes);
     List<String> tests = labs.stream().map(Lab::testClass).toList();
     Map<String, String> problems = problems(tests, request.project().testSourceRoots(), classPath);
-    if (!problems.isEmpty()) {
-      throw new SolutionRejectedException(describeProblems(problems, labs));
-    }
+    return describeProblems(problems, labs);
   }
 
   /** Turns reasons by test class into one message per distinct reason, naming its labs. */

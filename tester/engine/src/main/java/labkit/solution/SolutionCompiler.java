@@ -3,16 +3,21 @@ package labkit.solution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.files.FileTree;
 
-/** Compiles the solution that the make variables SOLUTION, RAFT and LIBS choose, without tests. */
+/**
+ * The {@link Build}s whose classes no worker runs: a handout's supplied packages, and {@code make
+ * check-submission}. The make variables SOLUTION, RAFT and LIBS choose the code.
+ */
 public final class SolutionCompiler {
 
   private static final String RAFT = "raft";
@@ -25,7 +30,7 @@ public final class SolutionCompiler {
       extractPrecompiled(request, folder);
     } else {
       Path raft = request.raft().orElse(request.solution());
-      compile(SolutionSources.raftOnly(raft), request, folder, Compilation.FLAGS_FOR_HANDOUT);
+      new SuppliedBuild(SolutionSources.raftOnly(raft), request, folder).runOrThrow();
     }
   }
 
@@ -58,7 +63,7 @@ public final class SolutionCompiler {
     }
     Path allClasses = Files.createTempDirectory(folder, "solution-");
     extractPrecompiled(request, allClasses);
-    compile(SolutionSources.of(request), request, allClasses, Compilation.FLAGS_FOR_HANDOUT);
+    new SuppliedBuild(SolutionSources.of(request), request, allClasses).runOrThrow();
     for (String name : nonRaftPackages) {
       List<Path> omitted =
           labPackages.stream().filter(other -> !other.equals(name)).map(Path::of).toList();
@@ -73,13 +78,21 @@ public final class SolutionCompiler {
     }
   }
 
-  /** Compiles a whole solution, and checks that its labs' tests compile against it. */
-  public static void compileAll(ProjectLayout project, Map<String, String> variables, Path folder)
+  /**
+   * Does {@code make check-submission}: takes a whole solution through the grader's steps, and
+   * prints the result. Returns whether the grader would accept it, or throws if it does not
+   * compile.
+   */
+  public static boolean checkSubmission(
+      ProjectLayout project, Map<String, String> variables, Path folder)
       throws SolutionRejectedException, IOException {
     BuildRequest request = BuildRequest.from(project, variables);
     extractPrecompiled(request, folder);
-    compile(SolutionSources.of(request), request, folder, Compilation.FLAGS);
-    LabTestCheck.requireTestsCompile(folder, request);
+    List<String> refusals =
+        new SubmissionCheck(SolutionSources.of(request), request, folder).runOrThrow();
+    refusals.forEach(System.out::println);
+    System.out.println(VerifierCommand.verdict(folder, refusals.isEmpty()));
+    return refusals.isEmpty();
   }
 
   private static void extractPrecompiled(BuildRequest request, Path folder)
@@ -88,11 +101,72 @@ public final class SolutionCompiler {
         .forEach(System.err::println);
   }
 
-  private static void compile(
-      SolutionSources solution, BuildRequest request, Path folder, List<String> flags)
-      throws SolutionRejectedException, IOException {
-    solution.notes().forEach(System.err::println);
-    new Compilation(request.project(), solution.paths(), List.of(), request.libraries(), flags)
-        .compileOrThrow(folder);
+  /** Compiles all the sources in this JVM, and prints the notes. */
+  private abstract static class WholeBuild extends Build {
+
+    final BuildRequest request;
+    private final SolutionSources sources;
+    private final List<String> flags;
+
+    WholeBuild(SolutionSources sources, BuildRequest request, Path classes, List<String> flags) {
+      super(classes, List.of(), request.libraries());
+      this.sources = sources;
+      this.request = request;
+      this.flags = flags;
+    }
+
+    @Override
+    protected Optional<String> compile(Set<String> omitted) throws IOException {
+      List<String> notes = new ArrayList<>(sources.notes());
+      Optional<String> errors =
+          new Compilation(request.project(), sources.paths(), List.of(), request.libraries(), flags)
+              .compileInto(classes, notes);
+      notes.forEach(System.err::println);
+      return errors;
+    }
+
+    /** Throws if something does not compile, and returns any other reasons to refuse the code. */
+    List<String> runOrThrow() throws SolutionRejectedException, IOException {
+      Optional<Rejection> rejection = run();
+      if (rejection.isPresent() && rejection.get().step() != Step.VERIFY) {
+        throw new SolutionRejectedException(rejection.get().reasons());
+      }
+      return rejection.map(Rejection::reasons).orElse(List.of());
+    }
+  }
+
+  private static final class SuppliedBuild extends WholeBuild {
+
+    SuppliedBuild(SolutionSources sources, BuildRequest request, Path classes) {
+      super(sources, request, classes, Compilation.FLAGS_FOR_HANDOUT);
+    }
+
+    /** Each student's build instruments the supplied classes along with the student's own. */
+    @Override
+    protected List<String> instrument() {
+      return List.of();
+    }
+  }
+
+  private static final class SubmissionCheck extends WholeBuild {
+
+    SubmissionCheck(SolutionSources sources, BuildRequest request, Path classes) {
+      super(sources, request, classes, Compilation.FLAGS);
+    }
+
+    @Override
+    protected List<String> verify() throws IOException {
+      List<String> findings = new ArrayList<>();
+      if (!VerifierCommand.verify(request.project(), classes, List.of(), findings::add)) {
+        return findings;
+      }
+      findings.forEach(System.out::println); // they are only notes
+      return List.of();
+    }
+
+    @Override
+    protected List<String> compileTests() throws IOException {
+      return LabTestCheck.problemsOf(classes, request);
+    }
   }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import labkit.ProjectLayout;
 import labkit.events.Plurals;
@@ -72,7 +73,9 @@ public final class VerifierCommand {
   /** Returns the exit status. */
   public static int run(String[] arguments, PrintStream out) throws IOException {
     List<String> allowed = Arrays.asList(arguments).subList(1, arguments.length);
-    return verify(ProjectLayout.CURRENT, Path.of(arguments[0]), allowed, out) ? 0 : EXIT_REJECTED;
+    return verify(ProjectLayout.CURRENT, Path.of(arguments[0]), allowed, out::println)
+        ? 0
+        : EXIT_REJECTED;
   }
 
   /** Returns a one-line warning if a grader with the default rules would reject these classes. */
@@ -92,20 +95,17 @@ public final class VerifierCommand {
             .formatted(NOTE_PREFIX, first.location(), first.sourceName(), more));
   }
 
-  /** Prints the findings for a folder of classes, and returns whether the classes are accepted. */
-  public static boolean verify(ProjectLayout project, Path folder, Collection<String> extraAllowed)
-      throws IOException {
-    boolean isAccepted = verify(project, folder, extraAllowed, System.out);
-    System.out.println(
-        isAccepted
-            ? "check-submission: accepted (classes checked: %d)"
-                .formatted(SolutionClasses.readAll(folder).size())
-            : "check-submission: rejected; fix the problems listed above");
-    return isAccepted;
+  /** The last line of {@code make check-submission}. */
+  static String verdict(Path folder, boolean isAccepted) throws IOException {
+    return isAccepted
+        ? "check-submission: accepted (classes checked: %d)"
+            .formatted(SolutionClasses.readAll(folder).size())
+        : "check-submission: rejected; fix the problems listed above";
   }
 
-  private static boolean verify(
-      ProjectLayout project, Path folder, Collection<String> extraAllowed, PrintStream out)
+  /** Reports each finding as a line, and returns whether the classes are accepted. */
+  static boolean verify(
+      ProjectLayout project, Path folder, Collection<String> extraAllowed, Consumer<String> out)
       throws IOException {
     AllowList allowList = AllowList.read(project);
     List<Finding> found = new ArrayList<>(Verifier.verify(allowList, folder));
@@ -130,7 +130,7 @@ public final class VerifierCommand {
     for (RuleViolation each : RuleViolation.group(rejected, allowList)) {
       lines.put(each.first(), each.first().message() + each.others());
     }
-    lines.values().forEach(out::println);
+    lines.values().forEach(out);
     return rejected.isEmpty();
   }
 

@@ -2,11 +2,9 @@ package labkit.solution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -153,14 +151,10 @@ class VerifierCommandTest {
 
   private String runVerifier(String members, List<String> allowed) throws IOException {
     Path classes = TestCompiler.compile(folder, "package raft; class Raft { " + members + " }");
-    PrintStream before = System.out;
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
-    try {
-      boolean isAccepted = VerifierCommand.verify(ProjectLayout.CURRENT, classes, allowed);
-      return printed.toString(StandardCharsets.UTF_8) + isAccepted;
-    } finally {
-      System.setOut(before);
-    }
+    List<String> lines = new ArrayList<>();
+    boolean isAccepted =
+        VerifierCommand.verify(ProjectLayout.CURRENT, classes, allowed, lines::add);
+    lines.add(VerifierCommand.verdict(classes, isAccepted));
+    return String.join("\n", lines) + "\n" + isAccepted;
   }
 }
