@@ -1,6 +1,6 @@
 package codec;
 
-import labrpc.json.Json;
+import codec.json.Json;
 
 /**
  * Serializes objects to bytes (UTF-8 JSON) and back.

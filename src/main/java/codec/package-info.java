@@ -3,7 +3,7 @@
  *
  * <p>Use {@link codec.Codec#encode} and {@link codec.Codec#decode} to persist state, and {@link
  * codec.Codec#register} to register the types of your commands. The implementation is in {@link
- * labrpc.json}.
+ * codec.json}.
  */
 @NullMarked
 package codec;

@@ -1,10 +1,11 @@
 package labrpc;
 
+import codec.json.Json;
+import codec.json.MemberHandles;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
-import labrpc.json.Json;
-import labrpc.json.MemberHandles;
+import labrpc.hooks.RemoteService;
 
 /** A handler that runs in this process. */
 final class LocalHandler extends Handler {

@@ -1,6 +1,5 @@
 package labrpc;
 
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,7 +10,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import labrpc.NetworkObserver.Treatment;
+import labrpc.hooks.FaultInjector;
+import labrpc.hooks.NetworkObserver;
+import labrpc.hooks.NetworkObserver.Treatment;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class Network {
 
   private final NetworkFaults faults;
+  private final TargetedFaults targetedFaults = new TargetedFaults(this);
   private final NetworkObserver observer;
   private final ConcurrentMap<String, NetworkEnd> ends = new ConcurrentHashMap<>();
   private final ConcurrentMap<String, ServerHost> hosts = new ConcurrentHashMap<>();
@@ -34,9 +36,6 @@ public final class Network {
 
   /** The calls that are waiting for a reply, by RPC number. */
   private final ConcurrentMap<Long, PendingCall> pendingCalls = new ConcurrentHashMap<>();
-
-  /** The faults to inject into RPCs that have not been delivered yet, by RPC number. */
-  private final ConcurrentMap<Long, RpcFault> plannedFaults = new ConcurrentHashMap<>();
 
   private final AtomicInteger rpcs = new AtomicInteger();
   private final AtomicLong lastRpcNumber = new AtomicLong();
@@ -76,6 +75,8 @@ public final class Network {
     this.faults = new NetworkFaults(faults);
     this.observer = observer;
   }
+
+  // ---- Endpoints and servers
 
   /**
    * Creates a client endpoint, which starts out disabled and unconnected.
@@ -136,6 +137,8 @@ public final class Network {
     deleteHost(hosts.remove(serverName));
   }
 
+  // ---- Fault settings
+
   /**
    * Sets whether future calls are reliable, meaning that requests are not delayed and nothing is
    * lost.
@@ -165,94 +168,7 @@ public final class Network {
     longDelays = yes;
   }
 
-  /** Sets whether 10% of requests are delivered twice. The course's tests do not use this. */
-  public void duplicating(boolean yes) {
-    reportChange(Treatment.DUPLICATING, duplicating, yes);
-    duplicating = yes;
-  }
-
-  private void reportChange(Treatment setting, boolean wasOn, boolean isOn) {
-    if (isOn != wasOn) {
-      observer.treats(setting, isOn);
-    }
-  }
-
-  /**
-   * Sets whether all of an endpoint's requests are lost, as if it were disabled. To cut a link in
-   * one direction only, also call {@link #loseReplies} for the endpoint in the opposite direction.
-   * The course's tests do not use this.
-   *
-   * @throws IllegalArgumentException if there is no such endpoint
-   */
-  public void loseRequests(String endName, boolean yes) {
-    end(endName).loseRequests(yes);
-  }
-
-  /**
-   * Sets whether all replies to an endpoint are lost, while its requests still arrive. The course's
-   * tests do not use this.
-   *
-   * @throws IllegalArgumentException if there is no such endpoint
-   */
-  public void loseReplies(String endName, boolean yes) {
-    end(endName).loseReplies(yes);
-  }
-
-  /**
-   * Delays the replies to an endpoint's future requests. Unlike {@link #longReordering}, this
-   * delays every reply. The course's tests do not use this.
-   *
-   * @throws IllegalArgumentException if there is no such endpoint
-   */
-  public void holdReplies(String endName, Duration delay) {
-    end(endName).holdReplies((int) delay.toMillis());
-  }
-
-  /**
-   * Injects a fault into one RPC. Call this when {@link NetworkObserver#sent} reports the RPC.
-   *
-   * @param rpc the RPC's number
-   */
-  public void fail(long rpc, RpcFault fault) {
-    plannedFaults.put(rpc, fault);
-  }
-
-  /** Whether the reply to this RPC has left its server and is delayed in the network. */
-  public boolean isReplyHeld(long rpc) {
-    PendingCall call = pendingCalls.get(rpc);
-    return call != null && call.isReplyHeld();
-  }
-
-  /** Delivers the delayed reply to this RPC immediately, if the caller is still waiting for it. */
-  public void deliverHeldReply(long rpc) {
-    PendingCall call = pendingCalls.get(rpc);
-    if (call != null) {
-      call.deliverHeldReply();
-    }
-  }
-
-  /** Removes and returns the fault planned for an RPC that is about to be delivered. */
-  RpcFault takeFault(long rpc) {
-    RpcFault fault = plannedFaults.isEmpty() ? null : plannedFaults.remove(rpc);
-    return fault == null ? RpcFault.NONE : fault;
-  }
-
-  /**
-   * Delivers an earlier request to a server, either late or as a duplicate, and discards the reply.
-   * The course's tests do not use this.
-   *
-   * @param endName the endpoint that sent the request
-   * @param request the request as JSON
-   */
-  public void arrivesLate(String endName, String serverName, String method, byte[] request) {
-    ServerHost host = host(serverName);
-    if (host != null) {
-      NetworkEnd detached = new NetworkEnd(this, endName);
-      Handler handler = host.server().handler(method);
-      PendingCall rpc = new PendingCall(0, this, detached, host, handler, request);
-      host.server().start(rpc::runWithoutCaller);
-    }
-  }
+  // ---- Statistics and shutdown
 
   /**
    * The number of RPCs that have reached this server since it was added; 0 if there is no such
@@ -282,7 +198,36 @@ public final class Network {
     forEachPending(_ -> true, PendingCall::abandon);
   }
 
-  // Used by endpoints and calls.
+  // ---- Faults that the course's tests do not use
+
+  /** Sets whether 10% of requests are delivered twice. */
+  public void duplicating(boolean yes) {
+    reportChange(Treatment.DUPLICATING, duplicating, yes);
+    duplicating = yes;
+  }
+
+  /**
+   * Delivers an earlier request to a server, either late or as a duplicate, and discards the reply.
+   *
+   * @param endName the endpoint that sent the request
+   * @param request the request as JSON
+   */
+  public void arrivesLate(String endName, String serverName, String method, byte[] request) {
+    ServerHost host = host(serverName);
+    if (host != null) {
+      NetworkEnd detached = new NetworkEnd(this, endName);
+      Handler handler = host.server().handler(method);
+      PendingCall rpc = new PendingCall(0, this, detached, host, handler, request);
+      host.server().start(rpc::runWithoutCaller);
+    }
+  }
+
+  /** Aims faults at one endpoint or one RPC. */
+  public TargetedFaults targetedFaults() {
+    return targetedFaults;
+  }
+
+  // ---- Used by endpoints and calls
 
   NetworkFaults faults() {
     return faults;
@@ -349,12 +294,23 @@ public final class Network {
     pendingCalls.remove(rpc.number());
   }
 
-  private NetworkEnd end(String endName) {
+  /** The call with this number, or null if its caller is no longer waiting. */
+  @Nullable PendingCall pending(long rpc) {
+    return pendingCalls.get(rpc);
+  }
+
+  NetworkEnd end(String endName) {
     NetworkEnd end = ends.get(endName);
     if (end == null) {
       throw new IllegalArgumentException("there is no endpoint named \"" + endName + "\"");
     }
     return end;
+  }
+
+  private void reportChange(Treatment setting, boolean wasOn, boolean isOn) {
+    if (isOn != wasOn) {
+      observer.treats(setting, isOn);
+    }
   }
 
   private void deleteHost(@Nullable ServerHost host) {

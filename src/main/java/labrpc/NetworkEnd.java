@@ -1,9 +1,10 @@
 package labrpc;
 
-import labrpc.NetworkObserver.Loss;
+import labrpc.hooks.NetworkObserver.Loss;
+import labrpc.hooks.Transport;
 import org.jspecify.annotations.Nullable;
 
-/** Connects a {@link ClientEnd} to a network in this process. */
+/** The caller's side of a call: finds the server, hands it the request, and waits. */
 final class NetworkEnd implements Transport {
 
   private final Network network;
@@ -13,6 +14,8 @@ final class NetworkEnd implements Transport {
   private volatile @Nullable String serverName;
   private volatile boolean enabled;
   private volatile boolean deleted;
+
+  // Written through TargetedFaults.
   private volatile boolean losesRequests;
   private volatile boolean losesReplies;
   private volatile int replyDelayMs;
@@ -71,7 +74,7 @@ final class NetworkEnd implements Transport {
     return enabled && !losesRequests && target != null ? network.host(target) : null;
   }
 
-  // Used by Network and PendingCall.
+  // ---- Used by the network and its calls
 
   String name() {
     return name;

@@ -3,16 +3,17 @@ package labrpc;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import labrpc.NetworkObserver.Loss;
+import labrpc.hooks.NetworkObserver.Loss;
+import labrpc.hooks.RpcFault;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One RPC in flight.
  *
- * <p>{@link #run} carries out the call on one of the server's threads. The caller blocks in {@link
- * #awaitReply} until the reply arrives, a message is lost, or {@link #disconnect} is called. A
- * delayed reply has already left the server, so it arrives even if the endpoint is disabled or the
- * server crashes in the meantime.
+ * <p>{@link #roundTrip} carries out the call on one of the server's threads. The caller blocks in
+ * {@link #awaitReply} until the reply arrives, a message is lost, or {@link #disconnect} is called.
+ * A delayed reply has already left the server, so it arrives even if the endpoint is disabled or
+ * the server crashes in the meantime.
  */
 final class PendingCall implements Runnable {
 
@@ -30,6 +31,8 @@ final class PendingCall implements Runnable {
   /** There will be no reply. */
   private record Lost(Loss reason) implements Outcome {}
 
+  private static final Lost REQUEST_LOST = new Lost(Loss.REQUEST_LOST);
+  private static final Lost REPLY_LOST = new Lost(Loss.REPLY_LOST);
   private static final Lost DISCONNECTED = new Lost(Loss.CUT);
   private static final Lost HANDLER_FAILED = new Lost(Loss.HANDLER_FAILED);
 
@@ -68,47 +71,104 @@ final class PendingCall implements Runnable {
     this.reliable = network.isReliable();
   }
 
-  long number() {
-    return number;
-  }
+  // ---- On the server's thread
 
-  /** Identifies this message when a simulated run is replayed. */
   @Override
-  public String toString() {
-    return "RPC " + number;
+  public void run() {
+    Outcome result = HANDLER_FAILED; // only the handler can throw
+    try {
+      result = roundTrip();
+    } finally {
+      settle(result);
+    }
   }
 
-  NetworkEnd end() {
-    return end;
+  /** Delivers the request, runs the handler, and sends the reply back. */
+  private Outcome roundTrip() {
+    NetworkFaults faults = network.faults();
+    RpcFault planned = network.targetedFaults().takePlanned(number);
+
+    // The request travels to the server. If it is lost, the handler never runs.
+    if (planned.kind() == RpcFault.Kind.LOSES_REQUEST) {
+      return REQUEST_LOST;
+    }
+    if (!reliable) {
+      if (!delay(faults.requestDelayMs())) {
+        return DISCONNECTED;
+      }
+      if (faults.losesRequest()) {
+        return REQUEST_LOST;
+      }
+    }
+    if (isServerGone()) {
+      return DISCONNECTED;
+    }
+
+    // The handler runs. Nothing that happens later undoes its effects.
+    host.countRpc();
+    network.observer().delivered(number, host.name());
+    byte[] reply = handle();
+    if (network.isDuplicating() && faults.duplicatesRequest()) {
+      host.server().start(this::runDuplicate);
+    }
+    if (reply == null) {
+      return DISCONNECTED;
+    }
+    network.observer().answered(number, host.name(), reply);
+
+    // The reply travels back. To the caller, losing it looks just like losing the request.
+    if (planned.kind() == RpcFault.Kind.LOSES_REPLY || (!reliable && faults.losesReply())) {
+      return REPLY_LOST;
+    }
+    int heldMs = Math.max(end.replyDelayMs(), planned.heldMs());
+    if (heldMs > 0 && !end.losesReplies() && !host.isDeleted()) {
+      return new Replied(reply, heldMs); // arrives even if the server crashes later
+    }
+    return deliver(reply);
   }
 
-  ServerHost host() {
-    return host;
+  /** Hands the reply to the network, unless the server has crashed. */
+  private Outcome deliver(byte[] reply) {
+    if (host.isDeleted()) {
+      return DISCONNECTED;
+    }
+    if (end.losesReplies()) {
+      return REPLY_LOST;
+    }
+    return new Replied(
+        reply, network.isLongReordering() ? network.faults().reorderingDelayMs() : 0);
   }
 
-  /** Unblocks the caller without a reply, unless the reply has already left the server. */
-  void disconnect() {
-    settle(DISCONNECTED);
+  /** Waits out a message's delay. Returns false if the server crashed in the meantime. */
+  private static boolean delay(int ms) {
+    try {
+      Thread.sleep(ms);
+      return true;
+    } catch (InterruptedException _) {
+      return false; // the thread ends here
+    }
   }
 
   /**
-   * Unblocks the caller unconditionally, because its endpoint was deleted or the network closed.
+   * Runs the handler. An exception propagates and fails the test, unless the server has been
+   * deleted or the test has ended: a real server would have stopped running by then.
    */
-  void abandon() {
-    disconnect();
-    delayCanceled.countDown();
+  private byte @Nullable [] handle() {
+    try {
+      return handler.handle(request);
+    } catch (Exception e) {
+      if (isServerGone()) {
+        return null;
+      }
+      throw PendingCall.<RuntimeException>sneakyThrow(e);
+    }
   }
 
-  /** Whether the reply has left the server and is delayed in the network. */
-  boolean isReplyHeld() {
-    return outcome.get() instanceof Replied replied && replied.isDelayed();
+  private boolean isServerGone() {
+    return host.isDeleted() || network.isClosed();
   }
 
-  /** Delivers a delayed reply immediately. */
-  void deliverHeldReply() {
-    isDeliveredEarly = true;
-    delayCanceled.countDown();
-  }
+  // ---- On the caller's thread
 
   /** Waits for the reply; null if there will be none. */
   byte @Nullable [] awaitReply() throws InterruptedException {
@@ -142,77 +202,30 @@ final class PendingCall implements Runnable {
     return true;
   }
 
-  @Override
-  public void run() {
-    Outcome result = HANDLER_FAILED; // only the handler can throw
-    try {
-      result = roundTrip();
-    } finally {
-      settle(result);
-    }
-  }
+  // ---- Called by the network when the tester intervenes
 
-  /** Delivers the request, runs the handler, and sends the reply back. */
-  private Outcome roundTrip() {
-    NetworkFaults faults = network.faults();
-    RpcFault fault = network.takeFault(number);
-    if (fault.kind() == RpcFault.Kind.LOSES_REQUEST) {
-      return new Lost(Loss.REQUEST_LOST);
-    }
-    if (!reliable) {
-      if (!delay(faults.requestDelayMs())) {
-        return DISCONNECTED;
-      }
-      if (faults.losesRequest()) {
-        return new Lost(Loss.REQUEST_LOST);
-      }
-    }
-    if (host.isDeleted() || network.isClosed()) {
-      return DISCONNECTED;
-    }
-    host.countRpc();
-    network.observer().delivered(number, host.name());
-    byte[] reply = handle();
-    if (network.isDuplicating() && faults.duplicatesRequest()) {
-      host.server().start(this::runDuplicate);
-    }
-    if (reply == null) {
-      return DISCONNECTED;
-    }
-    network.observer().answered(number, host.name(), reply);
-    if (fault.kind() == RpcFault.Kind.LOSES_REPLY || (!reliable && faults.losesReply())) {
-      return new Lost(Loss.REPLY_LOST);
-    }
-    int heldMs = Math.max(end.replyDelayMs(), fault.heldMs());
-    if (heldMs > 0 && !end.losesReplies() && !host.isDeleted()) {
-      return new Replied(reply, heldMs); // arrives even if the server crashes later
-    }
-    return deliver(reply);
-  }
-
-  /** Waits out a message's delay. Returns false if the server crashed in the meantime. */
-  private static boolean delay(int ms) {
-    try {
-      Thread.sleep(ms);
-      return true;
-    } catch (InterruptedException _) {
-      return false; // the thread ends here
-    }
+  /** Unblocks the caller without a reply, unless the reply has already left the server. */
+  void disconnect() {
+    settle(DISCONNECTED);
   }
 
   /**
-   * Runs the handler. An exception propagates and fails the test, unless the server has been
-   * deleted or the test has ended: a real server would have stopped running by then.
+   * Unblocks the caller unconditionally, because its endpoint was deleted or the network closed.
    */
-  private byte @Nullable [] handle() {
-    try {
-      return handler.handle(request);
-    } catch (Exception e) {
-      if (host.isDeleted() || network.isClosed()) {
-        return null;
-      }
-      throw PendingCall.<RuntimeException>sneakyThrow(e);
-    }
+  void abandon() {
+    disconnect();
+    delayCanceled.countDown();
+  }
+
+  /** Whether the reply has left the server and is delayed in the network. */
+  boolean isReplyHeld() {
+    return outcome.get() instanceof Replied replied && replied.isDelayed();
+  }
+
+  /** Delivers a delayed reply immediately. */
+  void deliverHeldReply() {
+    isDeliveredEarly = true;
+    delayCanceled.countDown();
   }
 
   /** Delivers a duplicate of the request after a delay. No caller is waiting for its reply. */
@@ -224,7 +237,7 @@ final class PendingCall implements Runnable {
 
   /** Delivers the request when no caller is waiting for its reply. */
   void runWithoutCaller() {
-    if (host.isDeleted() || network.isClosed()) {
+    if (isServerGone()) {
       return;
     }
     long duplicate = network.nextDuplicateNumber();
@@ -235,17 +248,7 @@ final class PendingCall implements Runnable {
     }
   }
 
-  /** Hands the reply to the network, unless the server has crashed. */
-  private Outcome deliver(byte[] reply) {
-    if (host.isDeleted()) {
-      return DISCONNECTED;
-    }
-    if (end.losesReplies()) {
-      return new Lost(Loss.REPLY_LOST);
-    }
-    return new Replied(
-        reply, network.isLongReordering() ? network.faults().reorderingDelayMs() : 0);
-  }
+  // ---- Helpers
 
   /**
    * Records the outcome, unless there already is one. This avoids a pattern switch on purpose: the
@@ -268,6 +271,24 @@ final class PendingCall implements Runnable {
 
   private void reportLost(Loss reason) {
     network.observer().lost(number, end.name(), reason);
+  }
+
+  long number() {
+    return number;
+  }
+
+  /** Identifies this message when a simulated run is replayed. */
+  @Override
+  public String toString() {
+    return "RPC " + number;
+  }
+
+  NetworkEnd end() {
+    return end;
+  }
+
+  ServerHost host() {
+    return host;
   }
 
   /** Throws a checked exception without declaring it. */

@@ -1,5 +1,6 @@
 package labrpc;
 
+import labrpc.hooks.RemoteService;
 import org.jspecify.annotations.Nullable;
 
 /** A handler that runs in another process. */

@@ -42,27 +42,27 @@ class ExtraFaultsTest {
   @Test
   void dropsAnEndsRequests() {
     net = new SingleServerNetwork(new Random(1), echo);
-    net.network.loseRequests("e", true);
+    net.network.targetedFaults().loseRequests("e", true);
     assertThat(net.ping(1)).isEmpty();
     assertThat(echo.arrived).isEmpty();
 
-    net.network.loseRequests("e", false);
+    net.network.targetedFaults().loseRequests("e", false);
     assertThat(net.ping(2)).isPresent();
   }
 
   @Test
   void dropsAnEndsRepliesButDeliversItsRequests() {
-    net.network.loseReplies("e", true);
+    net.network.targetedFaults().loseReplies("e", true);
     assertThat(net.ping(1)).isEmpty();
     assertThat(echo.arrived).containsExactly(1);
 
-    net.network.loseReplies("e", false);
+    net.network.targetedFaults().loseReplies("e", false);
     assertThat(net.ping(2)).isPresent();
   }
 
   @Test
   void deliversAHeldReplyAfterItsServerIsDeleted() throws Exception {
-    net.network.holdReplies("e", Duration.ofMillis(300));
+    net.network.targetedFaults().holdReplies("e", Duration.ofMillis(300));
     long start = System.nanoTime();
     SingleServerNetwork.BackgroundCall call = net.pingInBackground(1);
     while (echo.arrived.isEmpty()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import labrpc.hooks.FaultInjector;
 import org.junit.jupiter.api.Test;
 
 /**

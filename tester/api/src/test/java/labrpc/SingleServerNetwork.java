@@ -6,6 +6,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import labrpc.hooks.NetworkObserver;
 
 /** A network with one server, named "s", and one enabled client end for it, named "e". */
 final class SingleServerNetwork {

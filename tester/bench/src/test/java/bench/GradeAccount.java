@@ -70,7 +70,7 @@ final class GradeAccount {
           new Rule(
               Phase.MONITORS,
               ".*/(EventLog.add|ContractHooks|LivelockDetector|RequirementMonitor|GuaranteeChecker)"),
-          new Rule(Phase.ENCODING, "labrpc/json/"));
+          new Rule(Phase.ENCODING, "codec/json/"));
 
   /** Otherwise the innermost frame that matches one of these decides. */
   private static final List<Rule> OWNERS =

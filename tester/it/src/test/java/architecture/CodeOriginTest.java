@@ -39,7 +39,8 @@ class CodeOriginTest {
           "labkit.cluster.scripts",
           "labkit.processes.remote",
           "labrpc",
-          "labrpc.json");
+          "labrpc.hooks",
+          "codec.json");
 
   private static final Set<String> SIMULATED_CLASSES =
       Set.of(
@@ -57,13 +58,13 @@ class CodeOriginTest {
   private static final Set<String> OBSERVERS =
       Set.of(
           "labkit.cluster.raft.RetainedObjects",
-          "labrpc.json.EncodedElements",
-          "labrpc.json.Immutability",
-          "labrpc.json.MemberHandles",
-          "labrpc.json.QuickWriter");
+          "codec.json.EncodedElements",
+          "codec.json.Immutability",
+          "codec.json.MemberHandles",
+          "codec.json.QuickWriter");
 
   /** Everything else is user code: the contracts, and what students write in the same packages. */
-  private static final List<String> KIT_PREFIXES = List.of("labkit.", "labrpc.");
+  private static final List<String> KIT_PREFIXES = List.of("labkit.", "labrpc.", "codec.json.");
 
   /** Helpers that the labs' tests share. Like those tests, they count as user code. */
   private static final String SHARED_TEST_PACKAGE = "labkit.cluster.clients";

@@ -38,13 +38,20 @@ final class ApiBreaks {
       ClassModel before = old.classes().get(name);
       ClassModel after = current.classes().get(name);
       if (before != null && after != null) {
-        breaks.addAll(incompatibilities(name, type));
+        incompatibilities(name, type).stream()
+            .filter(line -> !(after.flags().has(AccessFlag.FINAL) && affectsOnlySubclasses(line)))
+            .forEach(breaks::add);
         newCases(name, before, after).forEach(each -> breaks.add(name + ": new case " + each));
       } else if (before != null) {
         breaks.add(name + ": " + JApiCompatibilityChangeType.CLASS_REMOVED);
       }
     }
     return breaks;
+  }
+
+  private static boolean affectsOnlySubclasses(String line) {
+    return line.endsWith(
+        JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE.name());
   }
 
   private static List<String> incompatibilities(String name, JApiClass type) {

@@ -102,7 +102,7 @@ public enum CodeOrigin {
   private static final String KIT_PREFIX = "labkit.";
 
   private static final List<String> SIMULATED_PACKAGES =
-      List.of("labkit.cluster.", "labkit.processes.remote.", "labrpc.");
+      List.of("codec.json.", "labkit.cluster.", "labkit.processes.remote.", "labrpc.");
 
   /** Helpers that count as {@link #USER}, so they are simulated and reported like lab tests. */
   private static final List<String> TEST_HELPER_PACKAGES =
@@ -113,10 +113,10 @@ public enum CodeOrigin {
       List.of(
           "labkit.cluster.raft.RetainedObjects",
           "labkit.cluster.requirements.",
-          "labrpc.json.EncodedElements",
-          "labrpc.json.Immutability",
-          "labrpc.json.MemberHandles",
-          "labrpc.json.QuickWriter");
+          "codec.json.EncodedElements",
+          "codec.json.Immutability",
+          "codec.json.MemberHandles",
+          "codec.json.QuickWriter");
 
   /** The kit's classes in packages that are otherwise the user's. */
   private static final Set<String> SIMULATED_CLASSES =

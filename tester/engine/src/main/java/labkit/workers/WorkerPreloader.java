@@ -22,6 +22,7 @@ public final class WorkerPreloader {
       List.of(
           "labkit/simulator/",
           "labrpc/",
+          "codec/json/",
           "labkit/cluster/",
           "labkit/events/",
           "labkit/execution/",

@@ -74,7 +74,7 @@ public final class ClientConnections implements Servers {
     network.connect(name, server);
     network.enable(name, isConnected);
     if (serversAboutToCrash.contains(server)) {
-      network.holdReplies(name, REPLY_DELAY);
+      network.targetedFaults().holdReplies(name, REPLY_DELAY);
     }
     if (isClosed) {
       network.deleteEnd(name);
@@ -123,8 +123,8 @@ public final class ClientConnections implements Servers {
   public synchronized void lose(String server, boolean areRequestsLost, boolean areRepliesLost) {
     String end = connection(server).endName;
     if (!isClosed) {
-      network.loseRequests(end, areRequestsLost);
-      network.loseReplies(end, areRepliesLost);
+      network.targetedFaults().loseRequests(end, areRequestsLost);
+      network.targetedFaults().loseReplies(end, areRepliesLost);
     }
   }
 
@@ -133,7 +133,7 @@ public final class ClientConnections implements Servers {
     serversAboutToCrash.add(server);
     Connection known = byServer.get(server);
     if (known != null && !isClosed) {
-      network.holdReplies(known.endName, REPLY_DELAY);
+      network.targetedFaults().holdReplies(known.endName, REPLY_DELAY);
     }
   }
 

@@ -35,8 +35,8 @@ import labkit.events.TestOutput;
 import labkit.events.WorkDone;
 import labkit.simulator.Simulation;
 import labkit.simulator.choices.ChoiceKind;
-import labrpc.FaultInjector;
 import labrpc.Network;
+import labrpc.hooks.FaultInjector;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 

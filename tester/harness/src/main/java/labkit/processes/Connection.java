@@ -1,5 +1,6 @@
 package labkit.processes;
 
+import codec.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationHandler;
@@ -18,8 +19,7 @@ import java.util.function.Consumer;
 import labkit.cluster.ProcessGoneException;
 import labkit.processes.Frame.Kind;
 import labkit.usercode.RemoteThrowable;
-import labrpc.Transport;
-import labrpc.json.Json;
+import labrpc.hooks.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**

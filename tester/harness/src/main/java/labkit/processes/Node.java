@@ -38,6 +38,8 @@ public interface Node {
   /** The size of the live heap, in bytes. */
   long usedMemory() throws InterruptedException;
 
-  /** Exports an object's RPC handlers as a {@link labrpc.RemoteService}, and returns its ID. */
+  /**
+   * Exports an object's RPC handlers as a {@link labrpc.hooks.RemoteService}, and returns its ID.
+   */
   int exportService(int objectId);
 }

@@ -1,5 +1,6 @@
 package labkit.processes;
 
+import codec.json.Json;
 import java.lang.reflect.Proxy;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
@@ -10,8 +11,7 @@ import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerFactory.Replica;
 import labrpc.ClientEnd;
 import labrpc.Service;
-import labrpc.Transport;
-import labrpc.json.Json;
+import labrpc.hooks.Transport;
 import org.jspecify.annotations.Nullable;
 import raft.Persister;
 

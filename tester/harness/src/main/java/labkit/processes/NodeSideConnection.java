@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 import labkit.cluster.environment.AllThreads;
 import labkit.logging.DebugLogging;
 import labrpc.ClientEnd;
-import labrpc.RemoteService;
 import labrpc.Servers;
 import labrpc.Service;
-import labrpc.Transport;
+import labrpc.hooks.RemoteService;
+import labrpc.hooks.Transport;
 import org.jspecify.annotations.Nullable;
 import trace.Probe;
 

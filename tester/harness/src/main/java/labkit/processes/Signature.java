@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import raft.Persister;
+import trace.Probe.DiskMirror;
 
 /**
  * A method that can be called remotely, between the test's process and a server's.
@@ -32,8 +32,7 @@ record Signature(
     boolean isInterruptible) {
 
   /** The void methods of these interfaces need no reply, because the pipe cannot lose a call. */
-  private static final Set<Class<?>> ONE_WAY_INTERFACES =
-      Set.of(Persister.Sink.class, Reports.class);
+  private static final Set<Class<?>> ONE_WAY_INTERFACES = Set.of(DiskMirror.class, Reports.class);
 
   private static final Map<Method, Signature> BY_METHOD = new ConcurrentHashMap<>();
   private static final Map<Class<?>, Map<String, Signature>> BY_INTERFACE =

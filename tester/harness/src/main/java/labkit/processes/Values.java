@@ -1,5 +1,6 @@
 package labkit.processes;
 
+import codec.json.Json;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,15 +14,15 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import labkit.cluster.ServerFactory.Replica;
 import labrpc.ClientEnd;
-import labrpc.RemoteService;
 import labrpc.Service;
-import labrpc.Transport;
-import labrpc.json.Json;
+import labrpc.hooks.RemoteService;
+import labrpc.hooks.Transport;
 import org.jspecify.annotations.Nullable;
 import raft.ApplyChannel;
 import raft.ApplyMsg;
 import raft.Persister;
 import raft.RaftPeer;
+import trace.Probe.DiskMirror;
 
 /**
  * Serializes the arguments and results of calls between processes. Most are byte arrays, ints or
@@ -181,8 +182,8 @@ final class Values {
   }
 
   private Disk export(Persister disk) {
-    Persister.Sink changes =
-        new Persister.Sink() {
+    DiskMirror changes =
+        new DiskMirror() {
           @Override
           public void saved(byte[] raftState) {
             disk.save(raftState, disk.readSnapshot());
@@ -202,12 +203,11 @@ final class Values {
             disk.append(moreRaftState);
           }
         };
-    return new Disk(
-        disk.readRaftState(), disk.readSnapshot(), export(Persister.Sink.class, changes));
+    return new Disk(disk.readRaftState(), disk.readSnapshot(), export(DiskMirror.class, changes));
   }
 
   private Persister toPersister(Disk disk) {
-    return Persister.over(disk.raftState, disk.snapshot, proxy(Persister.Sink.class, disk.changes));
+    return Persister.over(disk.raftState, disk.snapshot, proxy(DiskMirror.class, disk.changes));
   }
 
   private int export(ApplyChannel channel) {

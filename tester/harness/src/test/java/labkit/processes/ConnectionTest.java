@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import labkit.cluster.GoldenMessages;
 import labkit.cluster.ProcessGoneException;
 import labkit.processes.Frame.Kind;
-import labrpc.Transport;
+import labrpc.hooks.Transport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

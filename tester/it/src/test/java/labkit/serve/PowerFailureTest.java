@@ -15,7 +15,7 @@ import kvraft.Clerk;
 import kvraft.KvServer;
 import labkit.checker.CheckResult;
 import labrpc.ClientEnd;
-import labrpc.Transport;
+import labrpc.hooks.Transport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import kvraft.KvClerk;
 import kvraft.rpc.Err;
 import kvraft.rpc.GetReply;
 import labrpc.ClientEnd;
-import labrpc.Transport;
+import labrpc.hooks.Transport;
 import org.jspecify.annotations.Nullable;
 
 /** A pool of the solution's clerks, each of which serves one request at a time. */

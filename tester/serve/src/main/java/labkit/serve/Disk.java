@@ -12,6 +12,7 @@ import labkit.serve.StateFormat.Contents;
 import org.apache.commons.io.function.IORunnable;
 import org.jspecify.annotations.Nullable;
 import raft.Persister;
+import trace.Probe.DiskMirror;
 
 /**
  * The real disk behind a {@link Persister}.
@@ -23,7 +24,7 @@ import raft.Persister;
  *
  * <p>Threading: thread-safe, and unaffected by interrupts.
  */
-final class Disk implements Persister.Sink, Closeable {
+final class Disk implements DiskMirror, Closeable {
 
   /** Written by one thread at a time: the one that set {@link #writeInProgress}. */
   private final StateFile file;

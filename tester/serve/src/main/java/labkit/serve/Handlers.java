@@ -5,7 +5,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import kvraft.KvService;
 import labrpc.Service;
-import labrpc.Transport;
+import labrpc.hooks.Transport;
 import org.jspecify.annotations.Nullable;
 
 /** Calls this replica's RPC handlers. It is also the transport for its calls to itself. */

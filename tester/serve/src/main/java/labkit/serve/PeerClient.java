@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import labkit.serve.Deadlines.Deadline;
-import labrpc.Transport;
+import labrpc.hooks.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**

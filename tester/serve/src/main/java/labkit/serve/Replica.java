@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import kvraft.KvClerk;
 import kvraft.KvService;
 import labrpc.ClientEnd;
-import labrpc.Transport;
+import labrpc.hooks.Transport;
 import raft.RaftPeer;
 
 /** One replica: the solution's server and clerks, connected to a disk, to TCP and to HTTP. */

@@ -67,7 +67,9 @@ final class Activation extends StateRecorder.Frame {
   boolean isInKitCall(Method callee) {
     return call != null
         && !call.owner().startsWith("java/")
-        && (callee.isObjectMethod() || call.owner().startsWith("labrpc/"));
+        && (callee.isObjectMethod()
+            || call.owner().startsWith("labrpc/")
+            || call.owner().startsWith("codec/json/"));
   }
 
   @Override

@@ -28,6 +28,7 @@ class KitHashTest {
     "META-INF/services/labkit.cluster.internal.ServerProcesses, true",
     "labkit/cluster/Cluster.class, true",
     "labrpc/Network.class, true",
+    "codec/json/Json.class, true",
     "labkit/verdict/Judge.class, true",
     "labkit/viewer/theme.css, false",
     "labkit/explain/code/Suspects.class, false",

@@ -5,7 +5,7 @@ import static org.apiguardian.api.API.Status.MAINTAINED;
 import labkit.cluster.ClientConnections;
 import labrpc.ClientEnd;
 import labrpc.Servers;
-import labrpc.Transport;
+import labrpc.hooks.Transport;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import labkit.events.FloodDetector;
 import labkit.events.MessageJson;
 import labkit.events.WorkDone;
 import labkit.simulator.Simulation;
-import labrpc.NetworkObserver;
+import labrpc.hooks.NetworkObserver;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package labkit.cluster.guarantees;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import labrpc.json.Json;
+import codec.json.Json;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package labkit.cluster.internal;
 
+import codec.json.PerServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,6 @@ import labkit.events.TraceLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.ThreadPositions;
 import labrpc.NetworkClosedException;
-import labrpc.json.PerServer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 import trace.Probe;

@@ -1,5 +1,6 @@
 package labkit.cluster.raft;
 
+import codec.json.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -7,7 +8,6 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.ThreadOwner;
 import labkit.events.Event;
 import labrpc.ClientEnd;
-import labrpc.json.Json;
 import org.jspecify.annotations.Nullable;
 import raft.ApplyChannel;
 import raft.ApplyMsg;

@@ -13,7 +13,7 @@ import labkit.cluster.environment.NetworkRecorder.Request;
 import labkit.events.Caller;
 import labkit.script.Action.HoldAll;
 import labkit.script.Action.HoldRequests;
-import labrpc.RpcFault;
+import labrpc.hooks.RpcFault;
 
 /** Messages that a scenario script holds back, to deliver them at a bad moment. Thread-safe. */
 public final class HeldMessages {
@@ -72,7 +72,10 @@ public final class HeldMessages {
   }
 
   void holdReply(Request request) {
-    cluster.network().fail(request.rpc(), new RpcFault(RpcFault.Kind.HOLDS_REPLY, UNTIL_DELIVERED));
+    cluster
+        .network()
+        .targetedFaults()
+        .plan(request.rpc(), new RpcFault(RpcFault.Kind.HOLDS_REPLY, UNTIL_DELIVERED));
     withHeldReply.add(request);
   }
 
@@ -84,7 +87,7 @@ public final class HeldMessages {
   /** Describes the first request passed to {@link #holdReply} that its server has not answered. */
   Optional<String> describeMissingReply() {
     return withHeldReply.stream()
-        .filter(request -> !cluster.network().isReplyHeld(request.rpc()))
+        .filter(request -> !cluster.network().targetedFaults().isReplyHeld(request.rpc()))
         .findFirst()
         .map(request -> "S%d has not replied to %s".formatted(request.to(), request.method()));
   }
@@ -94,7 +97,7 @@ public final class HeldMessages {
     delivery.countDown();
     delivery = new CountDownLatch(1);
     for (Request request = withHeldReply.poll(); request != null; request = withHeldReply.poll()) {
-      cluster.network().deliverHeldReply(request.rpc());
+      cluster.network().targetedFaults().deliverHeldReply(request.rpc());
     }
     for (Request request = heldCopies.poll(); request != null; request = heldCopies.poll()) {
       deliverCopy(request);

@@ -2,6 +2,7 @@ package labkit.cluster.scripts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import codec.json.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +17,6 @@ import labkit.events.ServerId;
 import labkit.messages.RaftMessage;
 import labkit.messages.RaftMessage.Kind;
 import labkit.script.Action.Party;
-import labrpc.json.Json;
 import raft.RaftState;
 
 /**

@@ -2,6 +2,7 @@ package labkit.cluster.scripts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import codec.json.Json;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,7 +28,6 @@ import labkit.script.Action.Partition;
 import labkit.script.Action.Pause;
 import labkit.script.Action.Restart;
 import labkit.script.Action.Resume;
-import labrpc.json.Json;
 import raft.RaftState;
 
 /** Executes a scenario script's actions on Raft servers. Each {@code id} is a {@link ServerId}. */

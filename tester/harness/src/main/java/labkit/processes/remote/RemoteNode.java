@@ -31,7 +31,7 @@ import labkit.processes.Node;
 import labkit.processes.NodeProcess;
 import labkit.processes.Reports;
 import labrpc.NetworkClosedException;
-import labrpc.RemoteService;
+import labrpc.hooks.RemoteService;
 import org.jspecify.annotations.Nullable;
 import raft.RaftPeer;
 import rsm.SubmitResult;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.simulator.choices.ChoiceKind;
-import labrpc.FaultInjector;
-import labrpc.NetworkObserver;
+import labrpc.hooks.FaultInjector;
+import labrpc.hooks.NetworkObserver;
 import org.junit.jupiter.api.Test;
 
 /** The cluster converts between these enums by name. */

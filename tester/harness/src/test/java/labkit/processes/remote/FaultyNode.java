@@ -1,5 +1,6 @@
 package labkit.processes.remote;
 
+import codec.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PipedInputStream;
@@ -13,7 +14,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import labkit.processes.Frame;
 import labkit.processes.Frame.Kind;
 import labkit.usercode.RemoteThrowable;
-import labrpc.json.Json;
 import org.jspecify.annotations.Nullable;
 import raft.RaftState;
 import raft.StartResult;

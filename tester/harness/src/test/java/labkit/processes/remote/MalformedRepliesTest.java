@@ -15,7 +15,7 @@ import labkit.processes.Node;
 import labkit.processes.NodeProcess;
 import labkit.usercode.RemoteThrowable;
 import labrpc.NetworkClosedException;
-import labrpc.RemoteService;
+import labrpc.hooks.RemoteService;
 import org.junit.jupiter.api.Test;
 import raft.ApplyChannel;
 import raft.Persister;

@@ -2,6 +2,7 @@ package labkit.processes.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import codec.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,6 @@ import labkit.cluster.ServerFactory.Replica;
 import labkit.events.TraceLevel;
 import labkit.processes.NodePool;
 import labrpc.ClientEnd;
-import labrpc.json.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import raft.Persister;

@@ -22,7 +22,7 @@ public enum KitMethod {
   APPEND("raft/Persister", "append", "([B)V"),
   ENCODE("codec/Codec", "encode", "(Ljava/lang/Object;)[B"),
 
-  ENCODE_JSON("labrpc/json/Json", "encode", "(Ljava/lang/Object;)[B");
+  ENCODE_JSON("codec/json/Json", "encode", "(Ljava/lang/Object;)[B");
 
   public final String owner; // the internal name of the declaring class
   public final String method;

@@ -1,5 +1,6 @@
-package labrpc.json;
+package codec.json;
 
+import codec.json.RegisteredTypes.Registered;
 import com.google.gson.Gson;
 import com.google.gson.TypeAdapter;
 import java.lang.invoke.MethodType;
@@ -22,7 +23,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import labrpc.json.RegisteredTypes.Registered;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-package labrpc;
+package labrpc.hooks;
 
 import java.util.Random;
 import java.util.function.ToIntFunction;

@@ -1,7 +1,7 @@
-package labrpc.json;
+package codec.json;
 
+import codec.json.RegisteredTypes.Registered;
 import com.google.gson.TypeAdapter;
-import labrpc.json.RegisteredTypes.Registered;
 import org.jspecify.annotations.Nullable;
 
 /**

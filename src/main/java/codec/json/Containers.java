@@ -1,4 +1,4 @@
-package labrpc.json;
+package codec.json;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;

@@ -1,11 +1,11 @@
-package labrpc;
+package labrpc.hooks;
 
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object whose RPC handlers may be in another process. {@link Service#of} accepts a proxy that
- * implements this interface in place of the object itself.
+ * An object whose RPC handlers may be in another process. {@link labrpc.Service#of} accepts a proxy
+ * that implements this interface in place of the object itself.
  *
  * <p>Threading: any number of concurrent calls.
  */
@@ -25,6 +25,6 @@ public interface RemoteService {
    */
   byte @Nullable [] handle(String methodName, byte[] request) throws Exception;
 
-  /** Calls {@link Service#whyNoHandler} in the remote process. */
+  /** Calls {@link labrpc.Service#whyNoHandler} in the remote process. */
   String whyNoHandler(String methodName);
 }

@@ -1,4 +1,4 @@
-package labrpc.json;
+package codec.json;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;

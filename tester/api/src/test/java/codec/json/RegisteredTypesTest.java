@@ -1,4 +1,4 @@
-package labrpc.json;
+package codec.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
-package labrpc.json;
+package codec.json;
 
+import codec.json.RegisteredTypes.Registered;
 import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
@@ -11,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import labrpc.json.RegisteredTypes.Registered;
 import org.jspecify.annotations.Nullable;
 
 /**

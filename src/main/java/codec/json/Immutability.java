@@ -1,4 +1,4 @@
-package labrpc.json;
+package codec.json;
 
 import java.io.IOException;
 import java.io.InputStream;

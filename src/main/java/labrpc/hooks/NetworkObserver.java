@@ -1,4 +1,4 @@
-package labrpc;
+package labrpc.hooks;
 
 /**
  * Notifies the tester of each step in an RPC's life, in order.

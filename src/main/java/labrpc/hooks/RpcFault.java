@@ -1,10 +1,10 @@
-package labrpc;
+package labrpc.hooks;
 
 import java.time.Duration;
 
 /**
- * A fault to inject into one RPC with {@link Network#fail}, even on a reliable network. The
- * course's tests do not use this.
+ * A fault to inject into one RPC with {@link labrpc.TargetedFaults#plan}, even on a reliable
+ * network. The course's tests do not use this.
  */
 public record RpcFault(Kind kind, Duration time) {
 
@@ -21,14 +21,16 @@ public record RpcFault(Kind kind, Duration time) {
     HOLDS_REPLY
   }
 
-  static final RpcFault NONE = new RpcFault(Kind.NONE);
+  /** Leaves the RPC alone. */
+  public static final RpcFault NONE = new RpcFault(Kind.NONE);
 
   /** Creates a fault that has no duration. */
   public RpcFault(Kind kind) {
     this(kind, Duration.ZERO);
   }
 
-  int heldMs() {
+  /** How long this fault delays the reply. */
+  public int heldMs() {
     return kind == Kind.HOLDS_REPLY ? (int) time.toMillis() : 0;
   }
 }

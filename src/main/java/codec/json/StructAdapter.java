@@ -1,4 +1,4 @@
-package labrpc.json;
+package codec.json;
 
 import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;

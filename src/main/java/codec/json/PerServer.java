@@ -1,4 +1,4 @@
-package labrpc.json;
+package codec.json;
 
 import java.util.Set;
 import java.util.function.Supplier;
