@@ -42,7 +42,7 @@ final class SinglePeerCluster implements AutoCloseable {
           "server-" + i, new Server().addService(Service.of("Raft", followers.get(i - 1))));
     }
     raft = new Raft(ends, 0, new Persister(), applyChannel, threads);
-    threads.start("applier", new Applier(raft, applyChannel));
+    threads.start("applier", raft.applier);
   }
 
   /** Makes peer 0 win an election, and has the followers accept its first heartbeat. */
