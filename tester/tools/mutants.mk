@@ -11,8 +11,10 @@ report-checks: TABLE := -XX:TieredStopAtLevel=1 -XX:+UseSerialGC mutants.ReportC
 report-checks: TABLE_FLAGS = $(if $(SHOW),-show) $(MUTANT)
 correct-variants: TABLE := correct.VariantTable
 correct-variants: TABLE_FLAGS = $(VARIANT)
+circumstances: TABLE := -XX:TieredStopAtLevel=1 -XX:+UseSerialGC mutants.CircumstanceTable
+circumstances: TABLE_FLAGS = $(if $(SHOW),-show) $(VARIANT)
 
-TABLES := mutants mechanical-mutants report-checks correct-variants
+TABLES := mutants mechanical-mutants report-checks correct-variants circumstances
 .PHONY: $(TABLES)
 $(TABLES): tools
 	@$(TOOL) $(TABLE) -j $(or $(J),1) $(if $(LAST_SEED),-seeds $(LAST_SEED)) $(if $(OF),-of $(OF)) $(SHARD:%=-shard %) \

@@ -113,7 +113,7 @@ class ContractKvTest {
   }
 
   // Contract (KvService.put and get): a Put updates its key if the version matches, and changes
-  // nothing else.
+  // nothing else. That holds for each of hundreds of clerks.
   @Test
   void TestContractVersions4B() throws InterruptedException {
     OneLeaderScenarios.checkVersions(

@@ -23,6 +23,7 @@ import labkit.script.Action.ExpectReturned;
 import labkit.script.Action.ExpectSubmit;
 import labkit.script.Action.Kill;
 import labkit.script.Action.MaxRaftState;
+import labkit.script.Action.OfBackgroundCalls;
 import labkit.script.Action.OfExploration;
 import labkit.script.Action.OfRsm;
 import labkit.script.Action.OfServers;
@@ -41,6 +42,7 @@ import rsm.SubmitResult.Done;
   OfServers.class,
   OfRsm.class,
   OfExploration.class,
+  OfBackgroundCalls.class,
   ExpectAppliedAnywhere.class,
   ExpectReturned.class,
   Kill.class,
@@ -74,31 +76,32 @@ class ScriptTest {
     play.run(
         network,
         new ExplorationActions(
-            play.script(),
-            network,
-            servers,
-            Set.of("rsm"),
-            action ->
-                switch (action) {
-                  case ExpectReturned(int server) -> ledgers.describePendingCall(server);
-                  case Kill(int server) -> {
-                    ledgers.kill(server);
-                    yield DONE;
-                  }
-                  case ChangeMaxRaftState(int bytes) -> {
-                    ledgers.changeMaxRaftState(bytes);
-                    yield DONE;
-                  }
-                  case ExpectRecovery() -> {
-                    ledgers.restartKilled();
-                    ledgers.checkAllReturn();
-                    ledgers.checkForLostResults();
-                    yield DONE;
-                  }
-                  case OfRsm ofRsm -> perform(ledgers, ofRsm);
-                  case OfServers ofServers -> servers.perform(ofServers);
-                  default -> throw new IllegalArgumentException(action.toString());
-                }));
+                play.script(),
+                network,
+                servers,
+                Set.of("rsm"),
+                action ->
+                    switch (action) {
+                      case ExpectReturned(int server) -> ledgers.describePendingCall(server);
+                      case Kill(int server) -> {
+                        ledgers.kill(server);
+                        yield DONE;
+                      }
+                      case ChangeMaxRaftState(int bytes) -> {
+                        ledgers.changeMaxRaftState(bytes);
+                        yield DONE;
+                      }
+                      case ExpectRecovery() -> {
+                        ledgers.restartKilled();
+                        ledgers.checkAllReturn();
+                        ledgers.checkForLostResults();
+                        yield DONE;
+                      }
+                      case OfRsm ofRsm -> perform(ledgers, ofRsm);
+                      case OfServers ofServers -> servers.perform(ofServers);
+                      default -> throw new IllegalArgumentException(action.toString());
+                    })
+            .withBackgroundCalls(ledgers::submitUnlessBusy));
     ledgers.cluster().end();
   }
 

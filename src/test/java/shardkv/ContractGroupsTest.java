@@ -17,6 +17,7 @@ import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
 import labkit.cluster.clients.ClerkTrials;
 import labkit.cluster.clients.EdgeCases;
+import labkit.cluster.clients.ManyClerks;
 import labkit.cluster.clients.PlannedLosses;
 import labkit.cluster.clients.RecordedStore;
 import labkit.cluster.clients.RequestRelay;
@@ -229,9 +230,9 @@ class ContractGroupsTest extends AbstractShardTest {
   }
 
   // Contract (VersionedStore.put): a Put returns its true outcome. ErrMaybe is allowed only if a
-  // retry may have hidden that outcome from the clerk.
+  // retry may have hidden that outcome from the clerk. That holds for each of hundreds of clerks.
   @Test
-  void TestContractMaybe5A() {
+  void TestContractMaybe5A() throws InterruptedException {
     ShardSteps steps = setUp(Net.RELIABLE, "Contract test (5A): when a Put returns ErrMaybe");
     ShardCluster cluster = steps.cluster();
     ClientConnections connections = cluster.makeConnections();
@@ -241,6 +242,10 @@ class ContractGroupsTest extends AbstractShardTest {
     RecordedStore clerk = cluster.makeClerk(connections, relay.over(connections));
     new ClerkTrials(clerk, losses, cluster.makeClerk(), () -> cluster.term(FIRST_GROUP))
         .checkPuts(() -> {});
+    if (cluster.cluster().isSimulated()) {
+      ManyClerks.write(cluster::makeClerk);
+      cluster.checkHistory();
+    }
     end(steps);
   }
 }

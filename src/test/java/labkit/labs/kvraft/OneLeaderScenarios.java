@@ -11,6 +11,7 @@ import kvraft.rpc.GetReply;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.clients.EdgeCases;
+import labkit.cluster.clients.ManyClerks;
 
 /**
  * Scenarios for a single client of an otherwise idle service. As long as the leader does not
@@ -54,6 +55,9 @@ public final class OneLeaderScenarios {
     kv.cluster().begin(title);
     tryAll(kv, OneLeaderScenarios::checkVersions);
     new EdgeCases(kv.makeClerk()).write();
+    if (kv.cluster().isSimulated()) { // otherwise each clerk may need a JVM
+      ManyClerks.write(kv::makeClerk);
+    }
     kv.checkHistory();
     kv.cluster().end();
   }

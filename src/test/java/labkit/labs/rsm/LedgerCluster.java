@@ -46,6 +46,10 @@ public final class LedgerCluster implements AttackTarget {
   private static final Duration ELECTION = Requirement.EXECUTION.limit(); // 10 s
   private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
   private static final int MAX_LEADERS = 5;
+  private static final int MAX_BACKLOG = 100;
+
+  /** The Raft state may reach this many times maxRaftState. */
+  private static final int MAX_OVERSHOOT = 2;
 
   /** A search starts several threads on each server, which is too costly to do every 2 ms. */
   private static final int POLLS_PER_LEADER_SEARCH = 10;
@@ -73,7 +77,7 @@ public final class LedgerCluster implements AttackTarget {
     this.maxRaftState = maxRaftState;
     members = new AtomicReferenceArray<>(servers);
     cluster = new Cluster(servers, Net.RELIABLE, this::startReplica);
-    Guarantees.watch(cluster).ifPresent(it -> it.setMaxRaftState(maxRaftState));
+    Guarantees.watch(cluster).ifPresent(it -> it.setMaxRaftState(maxRaftState, MAX_OVERSHOOT));
     Attacker.watch(this);
     cluster.servers().startAll();
     cluster.begin(title);
@@ -180,7 +184,19 @@ public final class LedgerCluster implements AttackTarget {
     return submits.submit(server, Supplier::get);
   }
 
-  /** The same, for a test that needs the calling thread. Not after {@link #checkRefusals}. */
+  /** The same, except to a leader with a long backlog, because the lab demands no throughput. */
+  public void submitUnlessBusy(int server) {
+    if (submits.countPendingCalls(server) < MAX_BACKLOG
+        || isKilled(member(server))
+        || !isLeader(server)) {
+      submit(server);
+    }
+  }
+
+  /**
+   * The same as {@link #submit}, for a test that needs the calling thread. Not after {@link
+   * #checkRefusals}.
+   */
   void submitWithin(int server, Function<Supplier<SubmitResult>, SubmitResult> wrapper) {
     submits.submit(server, wrapper);
   }

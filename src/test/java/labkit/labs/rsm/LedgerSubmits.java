@@ -168,6 +168,10 @@ final class LedgerSubmits {
         && member.ledger().executionTime(number).filter(it -> it.compareTo(time) <= 0).isPresent();
   }
 
+  long countPendingCalls(int server) {
+    return waiting.stream().filter(it -> it.server == server && !it.result.isDone()).count();
+  }
+
   Optional<String> describePendingCall(int server) {
     return waiting.stream()
         .filter(submit -> submit.server == server && !submit.result.isDone())

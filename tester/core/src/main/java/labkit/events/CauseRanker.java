@@ -119,7 +119,8 @@ public final class CauseRanker {
       return false;
     }
     return switch (violation.harm()) {
-      case DATA -> true;
+      case DATA ->
+          !isPersistenceOptional || violation.kind() != ViolationKind.VOTED_TWICE_ACROSS_RESTART;
       case DATA_IN_CRASH -> false; // only a risk: no restart has followed, so nothing was lost
       case DATA_OVER_RESTART -> !isPersistenceOptional;
       case PROGRESS -> failureHarm != Harm.DATA && !violation.isOver();

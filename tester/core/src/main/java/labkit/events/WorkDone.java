@@ -1,21 +1,18 @@
 package labkit.events;
 
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * What a test's clusters did during a whole run, and whether they were set up to use the network.
  *
  * @param hasPeers whether a cluster had more than one server
  * @param hasClients whether the test connected a client
- * @param conditionsMet how many runs met a requirement's condition in a phase, keyed by both names
+ * @param cells the requirements that were at stake, each with a pair of circumstances; empty unless
+ *     {@code make circumstances} has asked for them
  */
 public record WorkDone(
-    long rpcs,
-    long operations,
-    boolean hasPeers,
-    boolean hasClients,
-    Map<String, Integer> conditionsMet) {
+    long rpcs, long operations, boolean hasPeers, boolean hasClients, Set<String> cells) {
 
   public static final WorkDone NONE = new WorkDone(0, 0);
   public static final WorkDone ONE_RPC = new WorkDone(1, 0);
@@ -28,26 +25,24 @@ public record WorkDone(
   }
 
   public WorkDone(long rpcs, long operations, boolean hasPeers, boolean hasClients) {
-    this(rpcs, operations, hasPeers, hasClients, Map.of());
+    this(rpcs, operations, hasPeers, hasClients, Set.of());
   }
 
-  public static WorkDone ofCondition(String key) {
-    return new WorkDone(0, 0, false, false, Map.of(key, 1));
+  public static WorkDone ofCell(String cell) {
+    return new WorkDone(0, 0, false, false, Set.of(cell));
   }
 
   public WorkDone plus(WorkDone other) {
-    Map<String, Integer> conditions = conditionsMet;
-    if (!other.conditionsMet.isEmpty()) {
-      conditions = new TreeMap<>(conditionsMet);
-      for (Map.Entry<String, Integer> count : other.conditionsMet.entrySet()) {
-        conditions.merge(count.getKey(), count.getValue(), Integer::sum);
-      }
+    Set<String> allCells = cells;
+    if (!other.cells.isEmpty()) {
+      allCells = new HashSet<>(cells);
+      allCells.addAll(other.cells);
     }
     return new WorkDone(
         rpcs + other.rpcs,
         operations + other.operations,
         hasPeers || other.hasPeers,
         hasClients || other.hasClients,
-        conditions);
+        allCells);
   }
 }

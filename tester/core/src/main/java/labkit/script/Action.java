@@ -274,6 +274,20 @@ public sealed interface Action {
   /** Every call that the script has made directly on this server has returned. */
   record ExpectReturned(int server) implements Action {}
 
+  /** Calls that go on in the background: to start() in Lab 3, and to submit() in Lab 4A. */
+  sealed interface OfBackgroundCalls extends Action {}
+
+  /** The server gets a call every few milliseconds. */
+  record KeepCalling(int server) implements OfBackgroundCalls {}
+
+  /** The server is called whenever one of its threads stalls, and right after some messages. */
+  record CallAtAnyPoint(int server) implements OfBackgroundCalls {}
+
+  record StopCalling() implements OfBackgroundCalls {}
+
+  /** Like {@link CallAtAnyPoint}, for {@link TakeSnapshot}. */
+  record SnapshotAtAnyPoint(int server) implements Action {}
+
   // ---- Raft in production
 
   /** Actions on Lab 6's servers. Each call is made once, in the background. */

@@ -5,6 +5,7 @@ import java.util.stream.IntStream;
 import labkit.script.Action.Acquire;
 import labkit.script.Action.AddLearner;
 import labkit.script.Action.AllowStall;
+import labkit.script.Action.CallAtAnyPoint;
 import labkit.script.Action.Campaign;
 import labkit.script.Action.ChangeMaxRaftState;
 import labkit.script.Action.Connect;
@@ -44,6 +45,7 @@ import labkit.script.Action.HoldReply;
 import labkit.script.Action.HoldRequests;
 import labkit.script.Action.InjectRpcFault;
 import labkit.script.Action.Join;
+import labkit.script.Action.KeepCalling;
 import labkit.script.Action.Kill;
 import labkit.script.Action.Latency;
 import labkit.script.Action.Leave;
@@ -67,7 +69,9 @@ import labkit.script.Action.SetClock;
 import labkit.script.Action.SetNetwork;
 import labkit.script.Action.SkipIfScenarioNotReached;
 import labkit.script.Action.SlowDown;
+import labkit.script.Action.SnapshotAtAnyPoint;
 import labkit.script.Action.StallPoint;
+import labkit.script.Action.StopCalling;
 import labkit.script.Action.StopHolding;
 import labkit.script.Action.Submit;
 import labkit.script.Action.Submitted;
@@ -328,7 +332,18 @@ public record Syntax(String form, String example, Parser parser) {
           new Syntax(
               "change maxraftstate to BYTES",
               "change maxraftstate to -1",
-              args -> new ChangeMaxRaftState(args.sizeLimit())));
+              args -> new ChangeMaxRaftState(args.sizeLimit())),
+          new Syntax(
+              "keep calling SERVER", "keep calling S0", args -> new KeepCalling(args.server())),
+          new Syntax(
+              "call SERVER at any point",
+              "call S0 at any point",
+              args -> new CallAtAnyPoint(args.server())),
+          new Syntax(
+              "snapshot SERVER at any point",
+              "snapshot S0 at any point",
+              args -> new SnapshotAtAnyPoint(args.server())),
+          new Syntax("stop calling", "stop calling", _ -> new StopCalling()));
 
   private static Put paddedPut(ArgumentReader args) throws ScriptException {
     Put put = new Put(args.client(), args.word(), args.word(), args.version());

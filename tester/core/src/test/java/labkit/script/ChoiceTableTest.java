@@ -38,6 +38,32 @@ class ChoiceTableTest {
   }
 
   @Test
+  void aTableInPairsHasFewScenariosInWhichEveryTwoOptionsMeet() {
+    String choices = "Which?\n- => a\n- => b\n- => c\n".repeat(5);
+    List<Scenario> picked = scenarios("old\ntable sample 4A in pairs\n" + choices);
+
+    assertThat(picked.getFirst().number()).isEqualTo(1);
+    picked = picked.subList(1, picked.size());
+    assertThat(picked).hasSizeLessThan(20).allMatch(Scenario::isFromPairs);
+    for (int second = 1; second < 5; second++) {
+      for (int first = 0; first < second; first++) {
+        List<Integer> steps = List.of(first, second);
+        assertThat(
+                picked.stream().map(it -> steps.stream().map(it.lines()::get).toList()).distinct())
+            .hasSize(9);
+      }
+    }
+  }
+
+  @Test
+  void aTableInPairsIsCoveredOnceForEachPart() {
+    assertThat(scenarios("old\ntable sample 4A in pairs\nOne?\n- => a\n- => b\n[4C] => c"))
+        .extracting(scenario -> scenario.number() + " " + scenario.part() + " " + scenario.lines())
+        .containsExactly(
+            "1 4A [old]", "2001 4A [a]", "2002 4A [b]", "2003 4C [a, c]", "2004 4C [b, c]");
+  }
+
+  @Test
   void aFirstTableKeepsEveryCombination() {
     assertThat(scenarios("Which?\n- => a\n- => b\n".repeat(3))).hasSize(8);
   }

@@ -49,7 +49,10 @@ public final class GuaranteeChecker implements ServerObserver {
   }
 
   public void checkCatchUp(Collection<Integer> among) throws InterruptedException {
-    guard(() -> new CatchUpRule(group, safety, among).check());
+    guard(() -> {
+      new CatchUpRule(group, safety, among).check();
+      size.check(among);
+    });
   }
 
   /**
@@ -74,7 +77,7 @@ public final class GuaranteeChecker implements ServerObserver {
   }
 
   public void onKill(int server) {
-    group.cluster.run().requirements().ifPresent(it -> it.onStopped(server));
+    group.cluster.run().requirements().ifPresent(it -> it.onKill(server));
     group.server(server).isRunning = false;
   }
 
@@ -108,6 +111,9 @@ public final class GuaranteeChecker implements ServerObserver {
     RaftState state = raft.getState();
     if (state != null && observed.isRunning) {
       guard(() -> safety.onState(observed, raft, state, earlierTerm));
+    } else if (state != null && state.term() < earlierTerm) {
+      // After kill(), the result is meaningless, and the monitors would take it for a lost term.
+      return new RaftState(earlierTerm, false);
     }
     return state;
   }
@@ -135,7 +141,7 @@ public final class GuaranteeChecker implements ServerObserver {
     safety.checkViolations(); // one that was found before a crash still counts
     guard(() -> {
       safety.checkPromises();
-      size.check();
+      size.check(group.cluster.servers().all());
       durability.check(); // last, because it may crash the servers
     });
   }

@@ -4,6 +4,7 @@ import static labkit.cluster.clients.EdgeCases.ALLOWED_FACTOR;
 import static labkit.cluster.clients.EdgeCases.SMALLEST_CHECKED_LIMIT;
 
 import java.time.Duration;
+import java.util.Collection;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.clients.Await;
 import labkit.cluster.guarantees.ObservedGroup.Server;
@@ -19,10 +20,11 @@ public final class SizeRule {
   private static final int MAX_COMMANDS_OVER_LIMIT = 25;
 
   /** For a service that takes its snapshots in the background. */
-  private static final Duration GRACE = Duration.ofSeconds(2);
+  private static final Duration GRACE = Duration.ofSeconds(5);
 
   private final ObservedGroup group;
   private int limitOfNextStart = -1;
+  private int factor = ALLOWED_FACTOR;
 
   SizeRule(ObservedGroup group) {
     this.group = group;
@@ -37,6 +39,10 @@ public final class SizeRule {
     limitOfNextStart = bytes;
   }
 
+  public void setFactor(int factor) {
+    this.factor = factor;
+  }
+
   void onStart(Server server) {
     server.maxRaftState = limitOfNextStart;
   }
@@ -49,7 +55,7 @@ public final class SizeRule {
   private boolean isStillGrowing(Server server) {
     int bytes = server.raftStateSize();
     return server.maxRaftState >= 0
-        && bytes > (long) ALLOWED_FACTOR * Math.max(server.maxRaftState, SMALLEST_CHECKED_LIMIT)
+        && bytes > (long) factor * Math.max(server.maxRaftState, SMALLEST_CHECKED_LIMIT)
         && bytes >= server.stateBytes;
   }
 
@@ -59,9 +65,10 @@ public final class SizeRule {
         && isStillGrowing(server);
   }
 
-  void check() throws InterruptedException {
+  void check(Collection<Integer> among) throws InterruptedException {
     for (Server server : group.servers) {
-      if (isAtFault(server)
+      if (among.contains(server.number)
+          && isAtFault(server)
           && group.hasTimeToWait()
           && !Await.until(GRACE, () -> !isAtFault(server))) {
         throw CheckFailedError.tooMuch(

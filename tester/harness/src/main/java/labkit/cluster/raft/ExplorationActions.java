@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import kvraft.rpc.Err;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.RaftGroup;
@@ -25,6 +26,7 @@ import labkit.events.Caller;
 import labkit.events.Plurals;
 import labkit.script.Action;
 import labkit.script.Action.AllowStall;
+import labkit.script.Action.CallAtAnyPoint;
 import labkit.script.Action.Connect;
 import labkit.script.Action.EndStall;
 import labkit.script.Action.ExpectAgreement;
@@ -38,16 +40,21 @@ import labkit.script.Action.ExpectRecoveryWithout;
 import labkit.script.Action.Groups;
 import labkit.script.Action.HoldAll;
 import labkit.script.Action.HoldRequests;
+import labkit.script.Action.KeepCalling;
 import labkit.script.Action.Put;
 import labkit.script.Action.SetClock;
+import labkit.script.Action.SnapshotAtAnyPoint;
 import labkit.script.Action.StallPoint;
+import labkit.script.Action.StopCalling;
 import labkit.script.Action.StopHolding;
+import labkit.script.Action.TakeSnapshot;
 import labkit.script.Action.WaitForApply;
 import labkit.script.Grammar;
 import labkit.script.Scenario;
 import labkit.script.Script;
 import labkit.simulator.ThreadStall;
 import org.apache.commons.lang3.ThreadUtils;
+import org.apache.commons.lang3.function.Failable;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import raft.RaftState;
@@ -71,6 +78,9 @@ public final class ExplorationActions implements ScriptPlay.Performer {
   /** Long enough for every connected server to hear from its leader. */
   private static final Duration HEARTBEAT_WAIT = Duration.ofMillis(300);
 
+  /** Each call causes messages, and so more calls. */
+  private static final int MAX_CALLS_AT_ANY_POINT = 20;
+
   /** The ID of a sharded service's store. */
   private static final int STORE = 0;
 
@@ -85,6 +95,8 @@ public final class ExplorationActions implements ScriptPlay.Performer {
   private final Map<Term, Integer> leaders = new HashMap<>();
   private final Set<Integer> slowServers = new TreeSet<>();
   private final Map<Integer, Integer> requestsByClient = new ConcurrentHashMap<>();
+  private final BackgroundCalls background = new BackgroundCalls();
+  private @Nullable IntConsumer caller;
   private @Nullable ClientActions<?> clients;
   private Duration operationLimit = Duration.ZERO;
   private int stallServer;
@@ -107,7 +119,35 @@ public final class ExplorationActions implements ScriptPlay.Performer {
     this.servers = servers.scripted;
     this.lab = lab;
     int point = script.setting(StallPoint.class).map(StallPoint::number).orElse(Scenario.NO_STALL);
-    stall = script.has(AllowStall.class) ? ThreadStall.install(packages, point, run::step) : null;
+    stall =
+        script.has(AllowStall.class) ? ThreadStall.install(packages, point, this::announce) : null;
+  }
+
+  /** A stall has begun or ended. Either way, the stalled thread is in the middle of something. */
+  private void announce(String what) {
+    run.step(what);
+    background.onStall(stallServer);
+  }
+
+  /** Supports {@link Action.OfBackgroundCalls}. {@code call} gives a server one new operation. */
+  public ExplorationActions withBackgroundCalls(IntConsumer call) {
+    caller = call;
+    return this;
+  }
+
+  private void call(int server) {
+    Objects.requireNonNull(caller, "this lab has no background calls").accept(server);
+  }
+
+  private void askStateAndCall(int server) {
+    for (RaftGroup group : servers.groups()) {
+      Optional<RaftState> _ = group.state(server);
+    }
+    call(server);
+  }
+
+  private void takeSnapshot(int server) {
+    Optional<String> _ = Failable.get(() -> lab.perform(new TakeSnapshot(server)));
   }
 
   /**
@@ -139,6 +179,12 @@ public final class ExplorationActions implements ScriptPlay.Performer {
         stallServer = server;
       }
       case EndStall() -> endStall();
+      case KeepCalling(int server) -> background.stream(() -> call(server));
+      case CallAtAnyPoint(int server) ->
+          background.atAnyPoint(server, MAX_CALLS_AT_ANY_POINT, () -> askStateAndCall(server));
+      case SnapshotAtAnyPoint(int server) ->
+          background.atAnyPoint(server, Integer.MAX_VALUE, () -> takeSnapshot(server));
+      case StopCalling() -> background.stop();
       case HoldAll link -> network.held.add(link);
       case HoldRequests kind -> network.held.add(kind);
       case StopHolding() -> network.held.stopHolding();
@@ -240,6 +286,7 @@ public final class ExplorationActions implements ScriptPlay.Performer {
 
   /** Calls must return before the final agreement, whose new operation could hide a stuck one. */
   private Optional<String> recover() throws InterruptedException {
+    background.stop();
     endSlowness(List.of());
     servers.endFaults();
     network.removeFaults();
@@ -263,6 +310,7 @@ public final class ExplorationActions implements ScriptPlay.Performer {
         return problem;
       }
     }
+    background.stop(); // only now, because calls must not keep a server from timing out
     Thread.sleep(HEARTBEAT_WAIT);
     if (clients != null) {
       connectClients(majorities);
@@ -302,6 +350,7 @@ public final class ExplorationActions implements ScriptPlay.Performer {
    * that the script means to keep away.
    */
   void checkProgressOfMajority(String failurePrefix) throws InterruptedException {
+    background.stop();
     Optional<List<Integer>> away =
         script.lines().stream()
             .<List<Integer>>mapMulti((line, found) -> {
@@ -346,6 +395,7 @@ public final class ExplorationActions implements ScriptPlay.Performer {
   }
 
   private Optional<String> catchUpAndAgree() throws InterruptedException {
+    background.stop();
     for (RaftGroup group : servers.groups()) {
       if (Guarantees.of(group.servers()).isPresent()) {
         servers.endFaults();

@@ -87,6 +87,14 @@ final class CallChecks {
     calls.values().removeIf(call -> call.event.target().orElse(UNKNOWN) == server);
   }
 
+  boolean hasSubmitsAt(int server) {
+    return calls.values().stream().anyMatch(call -> call.event.target().orElse(UNKNOWN) == server);
+  }
+
+  boolean isMovingShards(int client) {
+    return calls.values().stream().anyMatch(it -> it.event.client() == client && it.movesShards());
+  }
+
   void onReachChanged(Event.ClientReachChanged change, long nanos) {
     reach.put(change.client(), change);
     traffic.onClientTrouble(change.client(), nanos);
@@ -116,8 +124,6 @@ final class CallChecks {
             Requirement.CLERK_RETURNS,
             List.of(call),
             Math.max(calmNanos, traffic.lastTroubleNanos(call.event.client())),
-            group,
-            group.leader(),
             () -> call.complain("its clerk and a majority have been connected, without faults,"));
       }
     }
@@ -138,8 +144,6 @@ final class CallChecks {
           isDeposed ? Requirement.DEPOSED_SUBMIT : Requirement.FOLLOWER_SUBMIT,
           List.of(call),
           disturbedNanos,
-          group,
-          server,
           () ->
               call.complain(
                   server
@@ -151,8 +155,6 @@ final class CallChecks {
           group.isWhole() ? Requirement.SUBMIT_RETURNS : Requirement.EXECUTION,
           List.of(call),
           calmNanos,
-          group,
-          server,
           () -> call.complain(group.describeCalm()));
     }
   }
@@ -175,13 +177,8 @@ final class CallChecks {
       return;
     }
     long calmNanos = 0;
-    Group latest = groups.iterator().next();
     for (Group group : groups) {
-      long since = group.calmSinceNanos();
-      if (since > calmNanos) {
-        calmNanos = since;
-        latest = group;
-      }
+      calmNanos = Math.max(calmNanos, group.calmSinceNanos());
     }
     for (Call call : calls.values()) {
       if (call.movesShards()) {
@@ -198,8 +195,6 @@ final class CallChecks {
             Requirement.CALL_RETURNS,
             List.of(call, finishedChanges),
             Math.max(calmNanos, traffic.lastTroubleNanos(client)),
-            latest,
-            latest.leader(),
             () -> call.complain("every group has had a connected majority, without faults,"));
       }
     }

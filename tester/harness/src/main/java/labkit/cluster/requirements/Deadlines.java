@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import labkit.Requirement;
 import labkit.events.Subject;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Times whatever the solution still owes. In each round, the checks say what is outstanding. A debt
@@ -60,16 +59,13 @@ final class Deadlines {
    *
    * @param identity what is owed, and how far it has got; any change restarts the clock
    * @param lastFaultNanos when the test last hindered it, which also restarts the clock
-   * @param subject the server whose history tells the phase, if any
    */
   void expect(
       Requirement requirement,
       List<?> identity,
       long lastFaultNanos,
-      Group group,
-      @Nullable Server subject,
       Supplier<Complaint> complaint) {
-    expect(requirement, requirement.limit(), identity, lastFaultNanos, group, subject, complaint);
+    expect(requirement, requirement.limit(), identity, lastFaultNanos, complaint);
   }
 
   /** The same, where the lab allows more time than the requirement's usual limit. */
@@ -78,8 +74,6 @@ final class Deadlines {
       Duration limit,
       List<?> identity,
       long lastFaultNanos,
-      Group group,
-      @Nullable Server subject,
       Supplier<Complaint> complaint) {
     if (lastFaultNanos >= previousRoundNanos) {
       return;
@@ -88,9 +82,7 @@ final class Deadlines {
     Long known = previousRound.get(debt);
     long since = known == null ? nowNanos : known;
     sinceNanos.put(debt, since);
-    if (known == null) {
-      findings.onConditionMet(requirement, group.phases(subject, nowNanos));
-    } else if (nowNanos - since > limit.toNanos() * stretch + OBSERVATION_DELAY.toNanos()) {
+    if (nowNanos - since > limit.toNanos() * stretch + OBSERVATION_DELAY.toNanos()) {
       Complaint words = complaint.get();
       findings.fail(
           requirement,

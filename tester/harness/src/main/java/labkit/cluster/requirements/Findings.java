@@ -1,6 +1,5 @@
 package labkit.cluster.requirements;
 
-import java.util.Set;
 import labkit.Requirement;
 import labkit.events.Subject;
 
@@ -16,6 +15,9 @@ public interface Findings {
   /** The checks have thrown, and are switched off for the rest of the run. */
   void onCrash(RuntimeException thrown);
 
-  /** A requirement's condition holds, so it is being checked. */
-  void onConditionMet(Requirement requirement, Set<Phase> phases);
+  /** Whether to report {@link Cell}s, which only the kit's contributors need. */
+  boolean wantsCells();
+
+  /** A requirement is at stake in a pair of circumstances. The same cell may come many times. */
+  void onReached(Cell cell);
 }

@@ -1,9 +1,7 @@
 package labkit.cluster.requirements;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import labkit.events.Plurals;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +26,6 @@ final class Group extends GroupProgress {
   /** Since then, the majority has only lost servers. */
   private long lastJoinNanos;
 
-  // The last time at which every server was in a calm majority, and the last gap between two such.
-  private long lastHealthyNanos = -1;
-  private long outageNanos;
-
   Group(int size, Testbed testbed, Traffic traffic) {
     this.size = size;
     this.testbed = testbed;
@@ -49,20 +43,13 @@ final class Group extends GroupProgress {
   }
 
   void onStarted(int id, long nanos) {
-    servers.put(id, new Server(id, nanos, servers.get(id)));
+    servers.put(id, new Server(id, nanos));
   }
 
   void onRestoredSnapshot(Server server, int bytes) {
     server.snapshotBytes = bytes;
     onStartFromSnapshot(server);
     server.snapshotIndex = server.applied;
-  }
-
-  void onAccepted(Server server, int index, int term) {
-    for (Server other : servers.values()) {
-      other.hasLostEntries |= other.acceptedTerm < term && other.acceptedIndex >= index;
-    }
-    server.onAccepted(index, term);
   }
 
   void onLinksChanged(long nanos) {
@@ -163,37 +150,5 @@ final class Group extends GroupProgress {
   /** Such as {@code S0 and S2 have been connected}. */
   String describeCalm() {
     return Plurals.list(majority) + " have been connected, without faults,";
-  }
-
-  void measureOutage(long nanos) {
-    long calmNanos = calmSinceNanos();
-    if (isWhole() && calmNanos < nanos) {
-      if (lastHealthyNanos >= 0 && calmNanos > lastHealthyNanos) {
-        outageNanos = nanos - lastHealthyNanos;
-      }
-      lastHealthyNanos = nanos;
-    }
-  }
-
-  /** What the group has been through. {@code subject} is the server that matters most, if any. */
-  Set<Phase> phases(@Nullable Server subject, long nanos) {
-    Set<Phase> phases = EnumSet.noneOf(Phase.class);
-    long outage = isWhole() || lastHealthyNanos < 0 ? outageNanos : nanos - lastHealthyNanos;
-    Phase.ofOutage(outage).ifPresent(phases::add);
-    if (subject != null && subject.termsLed > 0) {
-      phases.add(subject.termsLed == 1 ? Phase.FIRST_TERM : Phase.LATER_TERM);
-    }
-    for (Server server : servers.values()) {
-      if (server.hasRestarted) {
-        phases.add(Phase.AFTER_RESTART);
-      }
-      if (server.snapshotBytes > 0) {
-        phases.add(Phase.AFTER_SNAPSHOT);
-      }
-      if (server.hasRestoredTruncatedLog) {
-        phases.add(Phase.AFTER_TRUNCATION_SNAPSHOT_AND_RESTART);
-      }
-    }
-    return phases;
   }
 }

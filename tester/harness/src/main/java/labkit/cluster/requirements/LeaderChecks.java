@@ -67,7 +67,6 @@ final class LeaderChecks {
     int firstIndex;
 
     int slowSends;
-    long lastCountedNanos = -1;
 
     Reign(Server leader, long nanos) {
       this.leader = leader;
@@ -170,11 +169,12 @@ final class LeaderChecks {
       current = new Reign(leader, nanos);
       reign = current;
     }
-    long calmNanos = group.calmSinceNanos();
-    if (current.lastCountedNanos != calmNanos && isSettled(current, nanos)) {
-      current.lastCountedNanos = calmNanos;
-      findings.onConditionMet(Requirement.STABLE_LEADER, group.phases(leader, nanos));
-    }
+  }
+
+  /** Whether an election that began now would be judged. */
+  boolean hasSettledLeader(long nanos) {
+    Reign current = reign;
+    return current != null && isSettled(current, nanos);
   }
 
   /** A leader may step down within its term, but only if it has not heard from a majority. */

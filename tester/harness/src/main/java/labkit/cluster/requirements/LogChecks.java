@@ -91,8 +91,6 @@ final class LogChecks {
           Requirement.ELECTION,
           List.of(period, (group.highestTerm() - firstTerm) / ELECTIONS_PER_DEADLINE),
           group.calmSinceNanos(),
-          group,
-          null,
           () -> new Complaint("there is still no leader", group.describeCalm()));
       return;
     }
@@ -134,8 +132,6 @@ final class LogChecks {
             Requirement.START_RETURNS,
             List.of(server, startsEnded),
             group.lastDisturbedNanos(server),
-            group,
-            server,
             () ->
                 new Complaint(
                     "start() on %s has not returned".formatted(server), "it has been running"));
@@ -165,8 +161,6 @@ final class LogChecks {
             : backtracking.extend(requirement.limit(), leader.state.term(), goal, least),
         List.of(period, server, progress),
         group.calmSinceNanos(),
-        group,
-        leader,
         () ->
             new Complaint(
                 "%s, the leader of term %d, has %s index %d, but %s has applied %s"

@@ -39,6 +39,8 @@ public final class RequirementMonitor {
   private final CallChecks calls;
   private final Map<Integer, Group> groups = new TreeMap<>();
 
+  private final @Nullable Stakes stakes;
+
   // For group 0, which is the only one in Labs 3 and 4.
   private @Nullable LogChecks logs;
   private @Nullable LeaderChecks leaders;
@@ -59,6 +61,8 @@ public final class RequirementMonitor {
     this.findings = findings;
     deadlines = new Deadlines(findings, areClocksSkewed);
     calls = new CallChecks(traffic, deadlines);
+    stakes =
+        findings.wantsCells() ? new Stakes(lab, groups, calls, traffic, findings::onReached) : null;
   }
 
   /** Empty unless the class tests Lab 3, 4 or 5. The clock counts nanoseconds from the start. */
@@ -87,6 +91,9 @@ public final class RequirementMonitor {
     Group group = groups.get(number);
     if (group != null) {
       group.onLinksChanged(clock.getAsLong());
+      if (stakes != null) {
+        stakes.onLinksChanged(group, clock.getAsLong());
+      }
     }
   }
 
@@ -100,8 +107,8 @@ public final class RequirementMonitor {
     if (leaders != null && state.term() > server.state.term()) {
       leaders.onTerm(server, state.term(), nanos);
     }
-    if (state.isLeader() && !state.equals(server.state)) {
-      server.termsLed++;
+    if (stakes != null && state.isLeader() && !state.equals(server.state)) {
+      stakes.onElected(id, nanos);
     }
     server.state = state;
     checkIfDue(nanos);
@@ -115,6 +122,9 @@ public final class RequirementMonitor {
       return () -> {};
     }
     checks.onStartCalled(server);
+    if (stakes != null) {
+      stakes.onStartCalled(id, clock.getAsLong());
+    }
     if (leaders != null) {
       leaders.onStartCalled(server, clock.getAsLong());
     }
@@ -122,8 +132,15 @@ public final class RequirementMonitor {
     return () -> checks.onStartEnded(server);
   }
 
-  /** A server has crashed, or the test is about to call its kill(). */
-  public void onStopped(int id) {
+  /** The test is about to call a server's kill(). */
+  public void onKill(int id) {
+    if (stakes != null) {
+      stakes.onKill(id, clock.getAsLong());
+    }
+    onStopped(id);
+  }
+
+  private void onStopped(int id) {
     Server server = server(id);
     if (server != null) {
       server.isRunning = false;
@@ -184,6 +201,9 @@ public final class RequirementMonitor {
 
   private void update(RecordedEvent entry) {
     long nanos = entry.nanos();
+    if (stakes != null) {
+      stakes.onEvent(entry.event(), nanos);
+    }
     switch (entry.event()) {
       case Event.Sent sent -> onSent(sent, nanos);
       case Event.Delivered(long rpc, int _) -> onDelivered(rpc, nanos);
@@ -225,7 +245,7 @@ public final class RequirementMonitor {
           group.onRestoredSnapshot(server, restored.snapshotBytes());
       case Event.Saved saved when saved.isNewSnapshot() -> {
         server.snapshotBytes = saved.snapshotBytes();
-        server.hasSnapshotAfterLoss = server.hasLostEntries;
+
         server.unsavedSnapshotNanos = -1;
       }
       case Event.SnapshotTaken(int _, int index, int bytes) when logs != null ->
@@ -241,7 +261,7 @@ public final class RequirementMonitor {
         if (leaders != null) {
           leaders.onAccepted(server, index, nanos);
         }
-        group.onAccepted(server, index, term);
+        server.onAccepted(index, term);
       }
       default -> {}
     }
@@ -341,7 +361,7 @@ public final class RequirementMonitor {
     }
     lastRoundNanos = nanos;
     traffic.checkFlights(nanos);
-    groups.values().forEach(group -> group.measureOutage(nanos));
+
     deadlines.beginRound(nanos);
     if (leaders != null) {
       leaders.check(nanos);
@@ -351,6 +371,9 @@ public final class RequirementMonitor {
       logs.checkReplicas();
     } else {
       calls.checkSharded(groups.values());
+    }
+    if (stakes != null) {
+      stakes.onRound(leaders != null && leaders.hasSettledLeader(nanos), nanos);
     }
   }
 }

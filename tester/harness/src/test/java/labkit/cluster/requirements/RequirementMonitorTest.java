@@ -2,8 +2,10 @@ package labkit.cluster.requirements;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +32,7 @@ class RequirementMonitorTest {
     final RequirementMonitor monitor;
     final RaftState[] states = {LEADER, FOLLOWER, FOLLOWER};
     final List<String> findings = new ArrayList<>();
+    final Set<String> cells = new HashSet<>();
     int isolated = -1;
     long disturbedNanos;
     long stallNanos;
@@ -105,7 +108,14 @@ class RequirementMonitorTest {
     }
 
     @Override
-    public void onConditionMet(Requirement requirement, Set<Phase> phases) {}
+    public boolean wantsCells() {
+      return true;
+    }
+
+    @Override
+    public void onReached(Cell cell) {
+      cells.add(cell.toString());
+    }
   }
 
   @Test
@@ -300,6 +310,54 @@ class RequirementMonitorTest {
         .asString()
         .startsWith("DEPOSED_SUBMIT fails")
         .contains("S0 has known of a newer term");
+  }
+
+  @Test
+  void aStepDownUnderLoadIsAnotherCellThanOneWithout() {
+    assertThat(cellsOfStepDown(1))
+        .contains("DEPOSED_SUBMIT NO_LOAD REQUEST", "DEPOSED_SUBMIT REQUEST LONG_OUTAGE")
+        .noneMatch(cell -> cell.contains("STREAM"));
+    assertThat(cellsOfStepDown(40))
+        .contains("DEPOSED_SUBMIT STREAM REQUEST", "DEPOSED_SUBMIT STREAM THEN_QUIET")
+        .doesNotContain("DEPOSED_SUBMIT NO_LOAD REQUEST", "DEPOSED_SUBMIT STREAM THEN_FAULT");
+    assertThat(cellsOfStepDown(0)).noneMatch(cell -> cell.startsWith("DEPOSED_SUBMIT"));
+  }
+
+  /** S0 is cut off for long, gets a submit every 5 ms, and then hears from a new leader. */
+  private static Set<String> cellsOfStepDown(int submits) {
+    Run run = new Run("rsm.ScriptTest");
+    run.isolated = 0;
+    run.monitor.onLinksChanged(0);
+    run.pass(11_000);
+    for (int i = 0; i < submits; i++) {
+      run.nanos += Duration.ofMillis(5).toNanos();
+      run.add(new Event.Called(0, i, "", "submit(x) to S0", Request.Simple.OTHER, Optional.of(0)));
+    }
+    run.isolated = -1;
+    run.monitor.onLinksChanged(0);
+    byte[] request = "{\"term\":2}".getBytes(StandardCharsets.UTF_8);
+    run.add(
+        new Event.Sent(
+            1, Caller.server(1), 0, "Raft.any", new MessageJson(request, request.length)));
+    run.add(new Event.Delivered(1, 0));
+    run.pass(2_000);
+    return run.cells;
+  }
+
+  @Test
+  void aFollowerThatRestartsAfterLongPutsItsLeaderAtStake() {
+    Run run = new Run("raft.ContractTest");
+    run.pass(500, () -> List.of(1, 2).forEach(run::heartbeat));
+    run.add(new Event.Crashed(2));
+    run.pass(11_000, () -> run.heartbeat(1));
+    assertThat(run.cells)
+        .contains("STABLE_LEADER NO_LOAD THEN_FAULT")
+        .noneMatch(it -> it.contains("RESTART "));
+
+    run.add(new Event.Started(2));
+    run.monitor.onLinksChanged(0);
+    run.pass(500, () -> List.of(1, 2).forEach(run::heartbeat));
+    assertThat(run.cells).contains("STABLE_LEADER RESTART LONG_OUTAGE");
   }
 
   @Test
