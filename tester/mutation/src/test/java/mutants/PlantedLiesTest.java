@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import labkit.events.Caller;
+import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.Request;
 import labkit.events.Subject;
@@ -23,6 +24,7 @@ import labkit.mutation.Claim.Verdict;
 import labkit.mutation.FieldTrace.Write;
 import labkit.mutation.InnocentLayer;
 import labkit.mutation.LineTrace.Visit;
+import labkit.mutation.LogWitness;
 import labkit.mutation.RoleWitness;
 import labkit.mutation.RoleWitness.Sighting;
 import labkit.mutation.SecondWitness;
@@ -96,7 +98,8 @@ class PlantedLiesTest {
           sighting(1600, 1, new Event.Called(0, 2, "put", Request.Simple.OTHER)),
           sighting(1700, 2, new Event.Called(1, 3, "put", Request.Simple.OTHER)),
           sighting(2500, 1, new Event.Returned(2, Event.Answer.DONE, "OK")),
-          sighting(3000, 2, new Event.PeriodicTaskFailed(0, Error.class, "")));
+          sighting(3000, 2, new Event.PeriodicTaskFailed(0, Error.class, "")),
+          sighting(4000, 2, new ContractEvent.Executed(0, 7, null, null)));
 
   private static Sighting sighting(int millis, int thread, Event event) {
     return new Sighting(millis * 1_000_000L, thread, event);
@@ -136,11 +139,38 @@ class PlantedLiesTest {
     assertThat(roles(test, lead(Lead.Role.SIGNALED, 2, 3), wait)).contains(Verdict.FALSE);
   }
 
+  @Test
+  void roleWitnessRefutesAConditionThatCameAfterItsLine() {
+    Lead act = lead(Lead.Role.RETURNED, 1, 2);
+    assertThat(roles(act, lead(Lead.Role.ALLOWED, 1, 2))).containsOnly(Verdict.UPHELD);
+    assertThat(roles(act, lead(Lead.Role.ALLOWED, 1, 3))).contains(Verdict.FALSE);
+  }
+
+  @Test
+  void roleWitnessRefutesTheWrongEntryAndADeliveryThatSentNothing() {
+    assertThat(roles(lead(Lead.Role.WROTE, 2, 4, "(for entry 7)"))).containsExactly(Verdict.UPHELD);
+    assertThat(roles(lead(Lead.Role.WROTE, 2, 4, "(for entry 8)"))).containsExactly(Verdict.FALSE);
+    assertThat(roles(lead(Lead.Role.ACTED, 1, 2, "at 2 s: delivered entry 7")))
+        .containsExactly(Verdict.FALSE);
+  }
+
+  @Test
+  void logWitnessRefutesAnEntryThatIsDrawnBeforeItExists() {
+    LogWitness witness = new LogWitness();
+    witness.onEvent(new ContractEvent.StartReturned(0, 1, 2, 1));
+    assertThat(witness.check(0, 2, 0).verdict()).isEqualTo(Verdict.UPHELD);
+    assertThat(witness.check(0, 3, 0).verdict()).isEqualTo(Verdict.FALSE);
+  }
+
   private static Lead lead(Lead.Role role, int thread, int second) {
+    return lead(role, thread, second, "");
+  }
+
+  private static Lead lead(Lead.Role role, int thread, int second, String fact) {
     return new Lead(
         new StackTraceElement("Raft", "adopt", "Raft.java", 20),
         role,
-        "",
+        fact,
         Optional.of(new Lead.Execution(0, thread, second * 1_000_000_000L)));
   }
 

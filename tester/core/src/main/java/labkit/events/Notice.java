@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 public record Notice(
     Level level, String text, Subject subject, @Nullable String scenario, @Nullable String topic) {
 
+  /** The topic of a note about a write to one of Raft's fields that breaks a rule of Figure 2. */
+  public static final String WRONG_WRITE = "WRONG_WRITE";
+
   /** Decides which notices are shown first. All of them are printed as notes. */
   public enum Level {
     /** Probably a bug. */

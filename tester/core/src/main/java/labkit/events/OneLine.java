@@ -1,5 +1,6 @@
 package labkit.events;
 
+import java.util.Arrays;
 import java.util.Locale;
 
 /**
@@ -83,5 +84,16 @@ public final class OneLine {
     return text.length() <= length
         ? text
         : text.substring(0, half) + "…" + text.substring(text.length() - half);
+  }
+
+  /**
+   * Like {@link #of}, but skips a long start that the other text shares, to show the difference.
+   */
+  public static String contrast(String text, String other, int maxLength) {
+    int common = Arrays.mismatch(text.toCharArray(), other.toCharArray());
+    if (common < 2 * maxLength / 3 || Math.max(text.length(), other.length()) <= maxLength) {
+      return of(text, maxLength);
+    }
+    return of(ELLIPSIS + text.substring(safeLength(text, common - maxLength / 2)), maxLength);
   }
 }

@@ -27,6 +27,8 @@ public final class SubjectTracker {
 
   private record Return(Call call, Thread thread, long nanos) {}
 
+  private record Suspicion(Act act, long nanos) {}
+
   private final LongSupplier clock;
   private final Map<Integer, Pending> pending = new ConcurrentHashMap<>();
   private final Map<Caller, Call> latest = new ConcurrentHashMap<>();
@@ -34,6 +36,8 @@ public final class SubjectTracker {
   private final AtomicReference<Subject> blamed = new AtomicReference<>(Subject.NONE);
   private volatile @Nullable Return lastReturn;
   private volatile Subject subject = Subject.NONE;
+  private volatile @Nullable Suspicion suspicion;
+  private volatile Optional<Act> act = Optional.empty();
 
   SubjectTracker(LongSupplier clock) {
     this.clock = clock;
@@ -82,6 +86,16 @@ public final class SubjectTracker {
     blamed.compareAndSet(Subject.NONE, what);
   }
 
+  /** Says what the solution has done, should the check that is in progress fail. */
+  public void suspect(Act act) {
+    suspicion = new Suspicion(act, clock.getAsLong());
+  }
+
+  /** What the check that failed the run had found the solution to have done, if it said so. */
+  public Optional<Act> act() {
+    return act;
+  }
+
   /** What a check has named, without anything that is only inferred. */
   Subject blamed() {
     return blamed.get();
@@ -89,6 +103,10 @@ public final class SubjectTracker {
 
   /** Call this on the thread that fails the test, which belongs to the server if there is one. */
   void onFailure(Optional<Integer> failingServer, @Nullable Harm harm) {
+    act =
+        Optional.ofNullable(suspicion)
+            .filter(it -> clock.getAsLong() - it.nanos < MAX_CHECK_NANOS)
+            .map(Suspicion::act);
     Subject known = blamed();
     if (known.equals(Subject.NONE) && failingServer.isEmpty()) {
       known = justReturned().or(() -> hanging(harm)).map(Subject::of).orElse(known);

@@ -4,21 +4,28 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import labkit.Adaptations;
+import labkit.cluster.RunSettings;
+import labkit.events.Act;
 import labkit.events.Diagnosis;
 import labkit.events.Event;
 import labkit.events.EventLog;
+import labkit.events.Harm;
+import labkit.events.Notice;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.Report;
 import labkit.events.Report.Line;
 import labkit.events.Report.Role;
 import labkit.events.Report.Visibility;
+import labkit.events.TraceLevel;
 import labkit.events.Violation;
 import labkit.execution.Failure;
 import labkit.explain.code.Investigation;
 import labkit.explain.code.Lead;
 import labkit.explain.code.Walkthrough;
+import labkit.explain.code.WriteAudit;
 import labkit.index.Call;
+import labkit.simulator.Inspection;
 import labkit.timeline.CodeTrace;
 import labkit.timeline.Timeline;
 import labkit.usercode.ClassList;
@@ -38,6 +45,9 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
 
   /** A long run gets more time, because late lines are better than none. */
   private static final Duration MAX_CPU_LIMIT = Duration.ofSeconds(24);
+
+  /** A slow solution gets only the start of its run checked. */
+  private static final Duration MAX_CPU_FOR_WRITES = Duration.ofSeconds(3);
 
   /** How many times as long as the original run its rerun may take. */
   private static final int MAX_SLOWDOWN = 6;
@@ -89,7 +99,7 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
           .or(() -> Optional.of(NO_LINES).filter(_ -> lacksLines))
           .ifPresent(it -> report.addNote("note: " + it));
     }
-    Report lines = Report.of(Role.PROOF, Report.INDENT, answer.proof().stream().toList());
+    Report lines = Report.of(Role.PROOF, Report.INDENT, answer.proof());
     if (!leads.isEmpty()) {
       lines = lines.plus(Role.SUSPECTS_HEADING, Report.INDENT, Report.SUSPECTS_HEADING);
     }
@@ -100,6 +110,26 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
     return ClassList.SOLUTION.read().stream()
         .filter(name -> CodeOrigin.ofInternalName(name) == CodeOrigin.USER)
         .toList();
+  }
+
+  /** Repeats a run that has passed, and returns a note about its first wrong write. */
+  static Optional<Notice> auditWrites(Reruns reruns) {
+    RunSettings settings = reruns.setup().settings(reruns.task(), TraceLevel.MONITORS_ONLY);
+    Inspection.setCpuLimit(MAX_CPU_FOR_WRITES);
+    try {
+      return WriteAudit.run(usersClasses(), () -> reruns.attempt(settings, reruns.options()))
+          .map(it ->
+              Notice.warning(
+                      "%s %s%s"
+                          .formatted(
+                              UserCode.describeMethod(it.place()),
+                              it.text(),
+                              it.server() < 0 ? "" : ", on S" + it.server()))
+                  .about(Notice.Subject.VIOLATION)
+                  .withTopic(Notice.WRONG_WRITE));
+    } finally {
+      Inspection.setCpuLimit(null);
+    }
   }
 
   /** Repeats a run that has passed, for its timeline's Code view. */
@@ -121,6 +151,7 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
         violation.subjects(),
         Optional.of(violation),
         timeline().entry(violation.eventNumber()),
+        Optional.empty(),
         Optional.empty(),
         /* hasThrown= */ false,
         violation.nanos());
@@ -146,6 +177,12 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
             .or(() ->
                 timeline.nonLinearizableCalls().reversed().stream().findFirst().flatMap(Call::end)),
         diagnosis.openQuestion().filter(_ -> !hasThrown),
+        diagnosis
+            .subjects()
+            .act()
+            .or(() ->
+                Optional.of(Act.SENT)
+                    .filter(_ -> diagnosis.ranker().failureDemonstrates(Harm.MESSAGES))),
         hasThrown,
         diagnosis.failureNanos());
   }

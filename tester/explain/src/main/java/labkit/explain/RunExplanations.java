@@ -1,6 +1,8 @@
 package labkit.explain;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import labkit.explain.fields.FieldSelection;
 import labkit.verdict.Explanation;
 import labkit.verdict.Explanations;
@@ -10,6 +12,9 @@ import labkit.verdict.WorkerSetup;
 /** The service through which a worker reaches this module. */
 public final class RunExplanations implements Explanations {
 
+  /** An audit costs a rerun, so a sweep gets one for each test. */
+  private final Set<String> auditedTests = new HashSet<>();
+
   @Override
   public Optional<String> prepare(WorkerSetup setup) {
     return setup.fields().flatMap(query -> new FieldSelection(query).problem());
@@ -17,6 +22,11 @@ public final class RunExplanations implements Explanations {
 
   @Override
   public Explanation begin(WorkerSetup setup, Task task, Progress progress) {
-    return new VerdictExplainer(setup, task, progress);
+    // Race detection is the search for bugs that a passing run hides, so the audit goes with it.
+    boolean auditsWrites =
+        setup.simulation() != null
+            && setup.simulation().raceDetection() != WorkerSetup.RaceDetection.OFF
+            && auditedTests.add(task.test());
+    return new VerdictExplainer(setup, task, progress, auditsWrites);
   }
 }

@@ -42,7 +42,12 @@ final class VerdictExplainer implements Explanation {
   private final Explanations.Progress progress;
   private final ReportDraft report;
 
-  VerdictExplainer(WorkerSetup setup, Task task, Explanations.Progress progress) {
+  /** Whether to check the writes to Raft's fields even if the run passes. */
+  private final boolean auditsWrites;
+
+  VerdictExplainer(
+      WorkerSetup setup, Task task, Explanations.Progress progress, boolean auditsWrites) {
+    this.auditsWrites = auditsWrites;
     this.setup = setup;
     this.task = task;
     this.progress = progress;
@@ -85,6 +90,16 @@ final class VerdictExplainer implements Explanation {
       verdict.attackNote().map(Notice::line).ifPresent(progress::print);
       if (verdict.failure() == null && setup.reportsInFull()) {
         reruns.ifPresent(it -> explainNote(verdict, mustPersist, it));
+      }
+      if (verdict.failure() == null && auditsWrites) {
+        reruns
+            .flatMap(it -> FailureInvestigation.auditWrites(it.reruns()))
+            .ifPresent(note -> {
+              run.log().ifPresent(log -> log.details().warn(note));
+              if (setup.reportsInFull()) {
+                progress.print(note.line());
+              }
+            });
       }
     } else {
       if (setup.rerunsForTraces(task) && reruns.isPresent()) {

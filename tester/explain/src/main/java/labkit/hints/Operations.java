@@ -69,6 +69,9 @@ final class Operations extends Monitor {
     /** When start() last returned for a command that could not be traced to its submit(). */
     long untracedStartNanos = -1;
 
+    /** By index, the latest term in which start() has returned it. */
+    final Map<Integer, Integer> startTerms = new HashMap<>();
+
     int lastSentIndex;
     int lastSnapshotIndex;
 
@@ -197,6 +200,9 @@ final class Operations extends Monitor {
   // ---- Rsm
 
   private void onContractEvent(ContractEvent event, Server server) {
+    if (event instanceof ContractEvent.StartReturned start) {
+      server.startTerms.put(start.index(), start.term());
+    }
     switch (event) {
       case ContractEvent.SubmitCalled called -> {
         server.areSubmitsVisible = true;

@@ -65,9 +65,9 @@ final class ReplicaResults extends Monitor {
               .formatted(
                   executed.index(),
                   OneLine.of(request.get(), MAX_TEXT_LENGTH),
-                  OneLine.of(first.result, MAX_TEXT_LENGTH),
+                  OneLine.contrast(first.result, result, MAX_TEXT_LENGTH),
                   first.replica,
-                  OneLine.of(result, MAX_TEXT_LENGTH),
+                  OneLine.contrast(result, first.result, MAX_TEXT_LENGTH),
                   replica));
     }
   }

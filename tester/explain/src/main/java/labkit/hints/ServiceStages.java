@@ -48,7 +48,9 @@ record ServiceStages(
         .flatMap(server -> operations.server(server.id).unanswered().stream().limit(1))
         .filter(it -> raft.isOverdue(it.sinceNanos, nowNanos))
         .map(it -> follow(it).holdup())
-        .filter(it -> it.evidence().kind == ViolationKind.NO_REPLY_AFTER_STEPPING_DOWN)
+        .filter(it ->
+            it.evidence().kind == ViolationKind.NO_REPLY_AFTER_STEPPING_DOWN
+                || it.evidence().kind == ViolationKind.NO_REPLY_AFTER_INDEX_REUSE)
         .findFirst();
   }
 
@@ -86,6 +88,10 @@ record ServiceStages(
     Operations.Server service = operations.server(request.server.id);
     String started = "start() returned index %d in term %d".formatted(start.index(), start.term());
     int applied = request.server.lastApplied();
+    int laterTerm = service.startTerms.getOrDefault(start.index(), start.term());
+    if (laterTerm > start.term()) {
+      return request.displaced(start.index(), started + ", and again in term " + laterTerm);
+    }
     if (service.lastSnapshotIndex >= start.index()) {
       return request.stuck(ViolationKind.NO_REPLY_AFTER_SNAPSHOT, started);
     }
@@ -189,6 +195,12 @@ record ServiceStages(
 
     Unanswered stuck(ViolationKind kind, String lastStage) {
       return new Unanswered(holdup(kind, lastStage), /* mayAwaitRaft= */ false);
+    }
+
+    Unanswered displaced(int index, String lastStage) {
+      Evidence evidence =
+          Evidence.of(ViolationKind.NO_REPLY_AFTER_INDEX_REUSE, server, name, index);
+      return new Unanswered(holdup(evidence, lastStage), /* mayAwaitRaft= */ false);
     }
 
     Unanswered waiting(String lastStage) {

@@ -119,7 +119,10 @@ final class ApplyRules {
             diagnoseMismatch(first, server, index)
                 .because(
                     "S%d applied %s, then S%d applied %s",
-                    first.server, first.command.abbreviated(), server.id, command.abbreviated());
+                    first.server,
+                    first.command.contrastedWith(command),
+                    server.id,
+                    command.contrastedWith(first.command));
         reportViolation(
             first
                 .wrongCommit
@@ -184,9 +187,9 @@ final class ApplyRules {
               .because(
                   "it had %s %s (term %d) there, but applied %s",
                   log.isAcknowledged(index) ? "acknowledged" : "sent",
-                  other.command.abbreviated(),
+                  other.command.contrastedWith(suspect.command),
                   log.termAt(index),
-                  suspect.command.abbreviated()));
+                  suspect.command.contrastedWith(other.command)));
     }
 
     /** Another index at which this command was applied, or 0. */

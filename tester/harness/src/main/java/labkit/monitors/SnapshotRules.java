@@ -2,7 +2,6 @@ package labkit.monitors;
 
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,8 +41,8 @@ final class SnapshotRules {
     private record Save(
         int stateBytes, String statePrefix, int snapshotIndex, @Nullable RaftExchange install) {}
 
-    /** By server, the last index of every snapshot that it has persisted; negative if unknown. */
-    private final Map<Integer, Set<Integer>> snapshotIndexes = new HashMap<>();
+    /** By server, the size of every snapshot that it has persisted, by its last index or -1. */
+    private final Map<Integer, Map<Integer, Integer>> snapshotSizes = new HashMap<>();
 
     private final AppliedOperations operations;
     private boolean areIndexesObserved;
@@ -77,9 +76,9 @@ final class SnapshotRules {
             .lastsWhile(() -> true); // violations that last until a failure are blamed first
       }
       if (saved.snapshotBytes() > 0) {
-        snapshotIndexes
-            .computeIfAbsent(server.id, _ -> new HashSet<>())
-            .add(server.savedSnapshotIndex());
+        snapshotSizes
+            .computeIfAbsent(server.id, _ -> new HashMap<>())
+            .merge(server.savedSnapshotIndex(), saved.snapshotBytes(), Math::min);
       }
       // A changed vote can also shrink the state, and an empty log has nothing to lose.
       boolean hadEntries =
@@ -102,7 +101,13 @@ final class SnapshotRules {
       if (!rpc.isSnapshot()) {
         return;
       }
-      int snapshotBytes = from.savedState().snapshotBytes();
+      // The request may have been built before the server saved its latest snapshot.
+      Map<Integer, Integer> sizes = snapshotSizes.getOrDefault(from.id, Map.of());
+      int snapshotBytes =
+          sizes.entrySet().stream()
+              .filter(it -> it.getKey() < 0 || it.getKey() >= rpc.lastIndex)
+              .mapToInt(Map.Entry::getValue)
+              .reduce(from.savedState().snapshotBytes(), Math::min);
       if (rpc.bytes < snapshotBytes) {
         reportSuspicion(from, ViolationKind.PARTIAL_SNAPSHOT_SENT)
             .because(
@@ -110,7 +115,7 @@ final class SnapshotRules {
                 rpc.bytes, snapshotBytes)
             .harms(Harm.DATA);
       }
-      Set<Integer> indexes = snapshotIndexes.getOrDefault(from.id, Set.of());
+      Set<Integer> indexes = sizes.keySet();
       if (indexes.isEmpty() || Collections.min(indexes) < 0) {
         return;
       }

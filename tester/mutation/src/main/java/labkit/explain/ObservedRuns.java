@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.EventLog;
+import labkit.events.RecordedRun;
 import labkit.events.Violation;
 import labkit.execution.Failure;
 import labkit.execution.SimulatedTestExecutor;
@@ -26,15 +27,23 @@ public final class ObservedRuns {
   private final SimulatedTestExecutor executor;
   private final Judge judge;
 
-  public record Run(Optional<Failure> failure, EventLog log) {
+  public record Run(Optional<Failure> failure, RecordedRun recording) {
+
+    public EventLog log() {
+      return recording.log();
+    }
+
     /** For a run that has passed, what the kit would have said had it failed at its last event. */
     public List<String> report() {
       return failure
           .map(Failure::lines)
           .orElseGet(() ->
               Stream.concat(
-                      log.diagnosis().explanation().stream(),
-                      log.diagnosis().account(log.entries().getLast().nanos(), List.of()).stream())
+                      log().diagnosis().explanation().stream(),
+                      log()
+                          .diagnosis()
+                          .account(log().entries().getLast().nanos(), List.of())
+                          .stream())
                   .map(Violation::line)
                   .toList());
     }
@@ -56,13 +65,15 @@ public final class ObservedRuns {
 
   public Run run(String test, long seed) {
     Task task = new Task(seed, test, seed, ReplayLine.NONE);
-    VerdictExplainer explainer = new VerdictExplainer(setup, task, new Explanations.Progress() {});
+    VerdictExplainer explainer =
+        new VerdictExplainer(
+            setup, task, new Explanations.Progress() {}, /* auditsWrites= */ false);
     Explanation.Account report =
         explainer.explain(judge.judge(task), judge.mustPersist(task), judge.rerunsOf(task));
-    return new Run(report.failure(), explainer.evidence().log().orElseThrow());
+    return new Run(report.failure(), explainer.evidence().recording().orElseThrow());
   }
 
   public void repeat(Run run) {
-    Validate.validState(executor.repeat(run.log), "the run could not be repeated");
+    Validate.validState(executor.repeat(run.log()), "the run could not be repeated");
   }
 }

@@ -21,6 +21,7 @@ import labkit.explain.code.Lead;
 import labkit.mutation.RoleWitness.Sighting;
 import labkit.simulator.Inspection;
 import labkit.timeline.CodeTrace;
+import labkit.timeline.Timeline;
 
 /** One run's report, and what the checks make of its statements. */
 public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<Claim> claims) {
@@ -44,6 +45,7 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
     for (int seed : job.seeds) {
       ObservedRuns.Run run = runs.run(job.test, seed);
       List<Claim> claims = new ArrayList<>(job.innocent.check(run.report()));
+      claims.addAll(LogWitness.check(Timeline.of(run.recording())));
       run.failure().ifPresent(it -> claims.addAll(checkSuspects(runs, run, it.report())));
       run.log()
           .details()

@@ -11,7 +11,9 @@ public record Claim(Check check, Verdict verdict, String text) {
     /** The same on the lines that those values are said to come from. */
     CODE_VIEW_ORIGINS,
     /** The same on the lines that are marked as having run. */
-    CODE_VIEW_MARKS
+    CODE_VIEW_MARKS,
+    /** The logs that the cluster view draws. */
+    CLUSTER_LOGS
   }
 
   public enum Verdict {

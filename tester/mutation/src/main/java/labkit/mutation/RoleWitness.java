@@ -3,17 +3,22 @@ package labkit.mutation;
 import static labkit.mutation.SecondWitness.TOLERANCE_NANOS;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
+import labkit.events.Request;
 import labkit.events.Subject;
 import labkit.explain.code.Lead;
 import labkit.explain.code.Lead.Execution;
 import labkit.explain.code.Lead.Role;
+import labkit.messages.StandardRequests;
 import labkit.mutation.Claim.Verdict;
 import labkit.mutation.LineTrace.Visit;
 
@@ -28,6 +33,9 @@ public final class RoleWitness {
 
   private static final int NO_OPERATION = Subject.Call.NO_OPERATION;
   private static final long NO_RPC = -1;
+
+  private static final Pattern FOR_ENTRY = Pattern.compile("\\(for entry (\\d+)([,)])");
+  private static final Pattern DELIVERED = Pattern.compile(": delivered ");
 
   /** While a thread was making a client's call, or handling an RPC. */
   private static final class Span {
@@ -146,11 +154,24 @@ public final class RoleWitness {
       return Verdict.FALSE;
     }
     Optional<Execution> wait = executionOf(Role.WAITS, Role.UNWOKEN);
+    Verdict owner = checkOwner(lead, run);
+    if (owner == Verdict.FALSE
+        || (DELIVERED.matcher(lead.fact()).find()
+            && !callees.contains("send")
+            && callees.stream().noneMatch(it -> it.startsWith("maybeYield")))) {
+      return Verdict.FALSE;
+    }
     return switch (lead.role()) {
+      // The second witness checks what these say about fields and calls.
+      case ACTED, WROTE, MISWROTE, HANDLED, SKIPPED, CHANGED_COMMAND, NEVER_RAN -> owner;
+      case ALLOWED -> checkCondition(lead, run);
       case THREW -> checkThrow(lead, run, Event.Threw.class);
       case TASK_DIED -> checkThrow(lead, run, Event.PeriodicTaskFailed.class);
       case RETURNED, DECIDED, WAITS, REGISTERED -> checkCall(run);
-      case COMPUTED -> checkWorkForCall(run);
+      case COMPUTED -> {
+        Verdict time = checkWorkForCall(run);
+        yield time == Verdict.UNCHECKED ? owner : time;
+      }
       case VIOLATED -> checkCulprit(run);
       case TOOK_VIEW -> Verdict.of(precedes(run, executionOf(Role.INVALIDATED_VIEW)));
       case INVALIDATED_VIEW -> Verdict.of(follows(run, executionOf(Role.TOOK_VIEW)));
@@ -178,6 +199,60 @@ public final class RoleWitness {
               sightingsOf(Event.Step.class)
                   .anyMatch(it -> it.thread == run.thread() && it.nanos >= run.nanos()));
     };
+  }
+
+  /** A condition comes no later than the line that it led to, which is listed before it. */
+  private Verdict checkCondition(Lead lead, Execution run) {
+    return Verdict.of(
+        leads.subList(0, leads.indexOf(lead)).stream()
+            .flatMap(it -> it.execution().stream())
+            .anyMatch(it -> run.nanos() <= it.nanos()));
+  }
+
+  /**
+   * Checks whose work a line is said to be. A thread that belongs to no call is working for the
+   * entry whose doOp() returns next, and a result from there is the failing call's unless the
+   * report names another request.
+   */
+  private Verdict checkOwner(Lead lead, Execution run) {
+    List<Sighting> later =
+        sightingsOf(ContractEvent.Executed.class)
+            .filter(it -> it.thread == run.thread() && it.nanos >= run.nanos())
+            .toList();
+    List<ContractEvent.Executed> next =
+        later.stream()
+            .takeWhile(it -> it.nanos == later.getFirst().nanos)
+            .map(it -> (ContractEvent.Executed) it.event)
+            .toList();
+    Matcher entry = FOR_ENTRY.matcher(lead.fact());
+    boolean namesEntry = entry.find();
+    if (namesEntry && next.stream().noneMatch(it -> entry.group(1).equals("" + it.index()))) {
+      return Verdict.FALSE;
+    }
+    boolean namesRequest = namesEntry ? entry.group(2).equals(",") : lead.fact().contains(" (for ");
+    List<Request> executed =
+        next.stream().flatMap(it -> StandardRequests.readStandard(it.request()).stream()).toList();
+    List<Request> failing =
+        spans.stream()
+            .filter(this::isOfFailingCall)
+            .flatMap(span ->
+                sightings.stream()
+                    .flatMap(it ->
+                        it.event instanceof Event.Called called
+                                && called.operation() == span.operation
+                            ? Stream.of(called.request())
+                            : Stream.empty()))
+            .toList();
+    boolean isInStateMachine =
+        !lead.place().getClassName().startsWith("rsm.")
+            && spans.stream().noneMatch(it -> it.contains(run.thread(), run.nanos()));
+    if (lead.role() == Role.COMPUTED
+        && isInStateMachine
+        && !executed.isEmpty()
+        && !failing.isEmpty()) {
+      return Verdict.of(namesRequest || !Collections.disjoint(executed, failing));
+    }
+    return upheldIf(namesEntry);
   }
 
   private static Verdict upheldIf(boolean isConfirmed) {
@@ -240,6 +315,7 @@ public final class RoleWitness {
     return switch (culprit.orElse(null)) {
       case Event.Returned it when it.operation() == span.operation -> true;
       case Event.Answered it when it.rpc() == span.rpc -> true;
+      case Event.Delivered it when it.rpc() == span.rpc -> true;
       case null, default ->
           span.operation != NO_OPERATION
               && call.filter(it -> it.operation() == span.operation).isPresent();

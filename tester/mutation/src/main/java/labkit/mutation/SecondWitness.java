@@ -176,9 +176,8 @@ public final class SecondWitness {
         return hadValue(remark.nanos)
             && (claim.group(4) == null || hadValue(nanos(claim.group(4))));
       }
-      // Assigning a new field its default value leaves no trace.
-      return assignment().isPresent()
-          || (hadValue(remark.nanos) && claim.group(3).matches("0|false|null"));
+      // Assigning a field the value that it already has leaves no trace.
+      return assignment().isPresent() || hadValue(remark.nanos);
     }
 
     private Optional<Write> assignment() {

@@ -5,7 +5,7 @@ import labkit.explain.code.Heap.Shadow;
 import org.jspecify.annotations.Nullable;
 
 /** Records the steps of one call of one method, and links each to the steps that it depends on. */
-final class Activation extends StateRecorder.Frame {
+final class Activation extends StateRecorder.Frame implements WriteChecks.Writer<Step> {
 
   private final Recorder recorder;
   private final ThreadSteps thread;
@@ -107,6 +107,8 @@ final class Activation extends StateRecorder.Frame {
               : recorder.incarnationOf(server);
       step.call.self = parent != null && caller != null ? caller.call.self : null;
       step.call.creator = creator;
+      step.call.errand = parent == null ? thread.errand : null;
+      thread.getter = null;
       step.call.handledRpc = parent == null ? thread.requestId : Step.NO_RPC;
     } else if (!recorder.state.isOver) {
       step.follow(current);
@@ -161,9 +163,35 @@ final class Activation extends StateRecorder.Frame {
   @Override
   public void write(@Nullable Object owner, @Nullable Object value, int number) {
     super.write(owner, value, number);
+    if (current != null && !recorder.state.isOver) {
+      recorder.writes.onWrite(owner, recorder.program.variables.get(number), value, this);
+    }
     if (Heap.hasIdentity(value)) {
       recorder.heap.of(value, server).variable = recorder.program.variables.get(number);
     }
+  }
+
+  @Override
+  public void writeElement(@Nullable Object array, int index, @Nullable Object value) {
+    super.writeElement(array, index, value);
+    if (current != null && !recorder.state.isOver) {
+      recorder.writes.onElementWrite(array, index, value, this);
+    }
+  }
+
+  @Override
+  public int server() {
+    return place().home().server;
+  }
+
+  @Override
+  public boolean isInConstructor() {
+    return place().site.method.isConstructor();
+  }
+
+  @Override
+  public Step place() {
+    return Objects.requireNonNull(current);
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import labkit.events.OneLine;
 
 /** Puts into words when and where a line ran, what its role was, and which values it had. */
-record Facts(boolean showsTimes) {
+record Facts(boolean showsTimes, Errands errands) {
 
   private static final int MAX_VALUES = 2;
   private static final int MAX_CONDITIONS = 6;
@@ -22,18 +22,28 @@ record Facts(boolean showsTimes) {
 
   Lead of(Step step, Lead.Role role, String remark) {
     String where = ((step.server < 0 ? "" : "on S" + step.server) + when(step.nanos)).strip();
-    return Lead.at(step, role, where.isEmpty() ? remark : where + ": " + remark);
+    String fact = remark + errands.describeOwner(step).map(" (for %s)"::formatted).orElse("");
+    return Lead.at(step, role, where.isEmpty() ? fact : where + ": " + fact);
   }
 
   Lead withValues(Step step, Lead.Role role, String remark) {
+    return withValues(step, step, role, remark);
+  }
+
+  /** For a statement that another thread has interrupted, and that counts from its first part. */
+  Lead withValues(Step begin, Step step, Lead.Role role, String remark) {
     String values =
         values(step).stream().map(it -> format(it) + origin(it)).collect(Collectors.joining(", "));
-    return of(step, role, values.isEmpty() ? remark : remark + "; " + values);
+    return of(begin, role, values.isEmpty() ? remark : remark + "; " + values);
   }
 
   /** Says what the line changed, and continues that sentence with the ending. */
   Lead ofChange(Value change, Lead.Role role, String ending) {
     return of(change.step, role, describe(change) + ending);
+  }
+
+  String by(long nanos) {
+    return when(nanos).replace(" at ", " by ");
   }
 
   private String when(long nanos) {

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import labkit.events.Act;
 import labkit.events.Event;
 import labkit.events.EventHooks;
 import labkit.events.EventLog;
@@ -18,6 +19,7 @@ import labkit.events.Subject;
 import labkit.events.ThreadPosition;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
+import labkit.messages.RaftMessage;
 import labkit.simulator.InspectedThread;
 import labkit.simulator.Inspection;
 import labkit.simulator.SimulatedHost;
@@ -42,6 +44,7 @@ public final class Investigation {
    * @param violation the best explanation of its failure
    * @param blamed the event that was wrong first
    * @param holdup what kept it from making progress, if anything did
+   * @param act what the failed check found the solution to have done, if that is known
    * @param hasThrown whether it ended with an exception, whose line the rerun must reach
    */
   public record Question(
@@ -49,25 +52,27 @@ public final class Investigation {
       Optional<Violation> violation,
       Optional<RecordedEvent> blamed,
       Optional<OpenQuestion> holdup,
+      Optional<Act> act,
       boolean hasThrown,
       long failureNanos) {}
 
   /**
    * What the rerun has found.
    *
-   * @param proof what an experiment has shown, if anything
+   * @param proof what an experiment or the recording has shown, as lines for the report
    * @param leads the lines that have a role in the failure
    * @param trace marks the given lines. It takes a while, so call it after printing them, and only
    *     once.
    * @param problem why the trace or some lines are missing
    */
   public record Answer(
-      Optional<String> proof,
+      List<String> proof,
       List<Lead> leads,
       Function<List<Lead>, Optional<CodeTrace>> trace,
       Optional<String> problem) {
 
     public Answer {
+      proof = List.copyOf(proof);
       leads = List.copyOf(leads);
     }
   }
@@ -88,6 +93,8 @@ public final class Investigation {
   private final Recorder recorder;
   private final LockOrigins locks = new LockOrigins();
   private final Symptom symptom;
+  private final Moments moments;
+  private final ChangedCommands commands;
   private final Optional<CallFinder> callFinder;
 
   private @Nullable Recording recording;
@@ -96,6 +103,10 @@ public final class Investigation {
 
   private boolean hasFoundBlamed;
   private boolean hasBegun;
+
+  /** If the first wrong event is a request's arrival, that RPC, whose handler is the culprit. */
+  private long blamedRpc = Step.NO_RPC;
+
   private long nextLookNanos;
   private long lastEventNanos;
 
@@ -128,6 +139,13 @@ public final class Investigation {
             .distinct()
             .toList();
     symptom.servers = servers.isEmpty() ? question.subject.servers() : servers;
+    List<Integer> indexes =
+        Stream.concat(account.stream().map(Violation::subjects), Stream.of(question.subject))
+            .flatMap(it -> it.indexes().stream())
+            .filter(it -> it > 0)
+            .toList();
+    moments = new Moments(indexes, account.map(Violation::shard).orElse(Violation.NO_SHARD));
+    commands = new ChangedCommands(recorder, indexes);
   }
 
   /**
@@ -170,7 +188,7 @@ public final class Investigation {
       // A test may stop recording before it fails, and a hang may outlast the CPU limit.
       if (recording == null && (failure.isPresent() || hasFoundBlamed || isHangUnderWay())) {
         symptom.isCutOff = failure.isEmpty();
-        recording = recorder.snapshot(lastEventNanos);
+        keepSteps(lastEventNanos);
       }
     } finally {
       EventHooks.setFailureObserver(null);
@@ -194,8 +212,7 @@ public final class Investigation {
 
   private Answer conclusion() {
     if (recording == null) {
-      return new Answer(
-          Optional.empty(), List.of(), _ -> Optional.empty(), Optional.of(NOT_REACHED));
+      return new Answer(List.of(), List.of(), _ -> Optional.empty(), Optional.of(NOT_REACHED));
     }
 
     Recording steps = recording;
@@ -208,9 +225,16 @@ public final class Investigation {
     boolean showsTimes = !(question.holdup.orElse(null) instanceof OpenQuestion.Slow);
     boolean hasValues =
         recorder.program.detail != Program.Detail.STEPS && recorder.valueError().isEmpty();
+    question.subject.call().ifPresent(it -> recorder.errands.setFailingCall(it.operation()));
+    Optional.ofNullable(symptom.blamed).ifPresent(recorder.errands::setFailingCallOf);
+    Suspects suspects = new Suspects(steps, symptom, new Facts(showsTimes, recorder.errands));
+    List<Lead> found = suspects.leads();
     return new Answer(
-        symptom.lostWakeup.map(LostWakeup::proof),
-        Suspects.leads(steps, symptom, showsTimes),
+        Stream.concat(
+                symptom.lostWakeup.map(LostWakeup::proof).stream(),
+                suspects.remarks().stream().map(Violation.Certainty.OBSERVED.prefix::concat))
+            .toList(),
+        found,
         leads -> hasValues ? CodeTraces.of(steps, symptom, leads, showsTimes) : Optional.empty(),
         recorder
             .valueError()
@@ -230,6 +254,14 @@ public final class Investigation {
   }
 
   private void noteFailingThread() {
+    ThreadSteps running = ThreadSteps.running();
+    if (running != null && symptom.failingThread < 0) {
+      symptom.failingThread = running.number;
+      symptom.getter =
+          Optional.ofNullable(running.getter)
+              .filter(it -> Simulation.nanosSinceStart() - it.nanos() <= Recording.MOMENT_NANOS)
+              .orElse(null);
+    }
     Optional.ofNullable(ThreadSteps.running())
         .flatMap(ThreadSteps::thrower)
         .ifPresent(symptom.failedSteps::add);
@@ -262,9 +294,20 @@ public final class Investigation {
     if (thread != null && callFinder.isPresent()) {
       callFinder.get().onEvent(entry.event(), thread.number(), recorder.stepCount());
     }
-    if (!hasFoundBlamed && question.blamed.filter(it -> isSameEvent(it, entry)).isPresent()) {
-      hasFoundBlamed = true;
-      symptom.blamed = cause.orElse(null);
+    Optional<RaftMessage> request = WriteChecks.requestIn(entry.event());
+    recorder.writes.onEvent(entry.event(), request);
+    commands.onEvent(entry.event());
+    if (thread != null) {
+      moments.onEvent(
+          entry.event(),
+          request,
+          entry.nanos(),
+          thread.number(),
+          recorder.stepCount(),
+          cause.orElse(null));
+    }
+    if (!hasFoundBlamed) {
+      lookForBlamed(entry, cause);
     }
     if (entry.event() instanceof Event.PeriodicTaskFailed death && isBlamed(death, entry.nanos())) {
       symptom.deadTask = cause.orElse(null);
@@ -286,6 +329,19 @@ public final class Investigation {
       takeSnapshot();
     } else if (!hasBegun) {
       question.holdup.ifPresent(holdup -> beginIfDue(holdup, log, entry));
+    }
+  }
+
+  private void lookForBlamed(RecordedEvent entry, Optional<Step> cause) {
+    boolean isBlamed = question.blamed.filter(it -> isSameEvent(it, entry)).isPresent();
+    if (isBlamed && entry.event() instanceof Event.Delivered arrival) {
+      blamedRpc = arrival.rpc();
+    } else if (isBlamed
+        || (entry.event() instanceof Event.Answered answer && answer.rpc() == blamedRpc)) {
+      hasFoundBlamed = true;
+      symptom.blamed = cause.orElse(null);
+      symptom.blamedEnd = recorder.stepCount();
+      symptom.momentsAtBlamed = moments.newestFirst();
     }
   }
 
@@ -353,9 +409,16 @@ public final class Investigation {
     }
   }
 
+  private void keepSteps(long endNanos) {
+    symptom.moments = moments.newestFirst();
+    symptom.wrongWrite = recorder.writes.first();
+    symptom.changedCommand = commands.find();
+    recording = recorder.snapshot(endNanos);
+  }
+
   /** Keeps the steps so far, and where each thread is waiting. */
   private void endRecording() {
-    recording = recorder.snapshot(Simulation.nanosSinceStart());
+    keepSteps(Simulation.nanosSinceStart());
     symptom.lockWaits = locks.waits();
     Predicate<ThreadPosition> stage = question.holdup.map(OpenQuestion::threads).orElse(_ -> false);
     for (InspectedThread thread : Inspection.liveThreads()) {

@@ -21,6 +21,22 @@ public record Lead(StackTraceElement place, Role role, String fact, Optional<Exe
     INVALIDATED_VIEW,
     /** Sent, saved or applied what the first violation is about. */
     VIOLATED,
+    /** Did what the headline describes, or produced what another line then sent or applied. */
+    ACTED,
+    /** A test, or else a call, that let an earlier-listed line run. */
+    ALLOWED,
+    /** Last wrote a field that the headline is about, or that a listed line has read. */
+    WROTE,
+    /** Made the first write that {@link WriteChecks} rejects. */
+    MISWROTE,
+    /** Part of the execution that should have done what was not done. */
+    HANDLED,
+    /** A test that kept a line from running which would have done it. */
+    SKIPPED,
+    /** Would have done it, but has never run. */
+    NEVER_RAN,
+    /** Changed a command that was already in the log. */
+    CHANGED_COMMAND,
     /** Produced the failing call's result, on any thread. */
     COMPUTED,
     /** Returned that result, from the call itself or from the handler of its RPC. */

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.simulator.Inspection;
@@ -26,8 +25,6 @@ final class Recorder implements StepHooks.Listener {
   /** A rarer line's values cost little, and are the likeliest to matter. */
   private static final int MIN_RUNS_TO_SKIM = 2000;
 
-  private static final Set<String> NOT_TO_THE_SERVICE = Set.of("ClientEnd", "Persister");
-
   private static final class Rpc {
 
     final ThreadSteps caller;
@@ -45,13 +42,15 @@ final class Recorder implements StepHooks.Listener {
   final Heap heap;
 
   final ValueStore values;
+  final Errands errands = new Errands();
+  final WriteChecks<Step> writes = new WriteChecks<>();
 
   /** A ring buffer, once it is full. */
   private final List<Step> steps = new ArrayList<>();
 
   private final Map<Long, Rpc> inFlight = new HashMap<>();
 
-  /** By server, its last step that handed something to the service. */
+  /** By server, its last step that sent something on the apply channel. */
   private final Map<Integer, Step> lastHandOvers = new HashMap<>();
 
   private final Map<Integer, Integer> incarnations = new HashMap<>();
@@ -60,6 +59,21 @@ final class Recorder implements StepHooks.Listener {
   private final long symptomNanos;
 
   private int stepCount;
+
+  /** Stands for a getter that code outside the solution has called. */
+  private final StepHooks.Frame calledByTest =
+      new StepHooks.Frame() {
+        @Override
+        public void read(@Nullable Object owner, int number) {
+          ThreadSteps thread = ThreadSteps.running();
+          if (thread != null && !state.isOver) {
+            Variable field = program.variables.get(number);
+            Contents contents = values.findContents(owner, Caller.TESTER);
+            Value write = contents == null ? null : contents.parts.get(field.name());
+            thread.getter = new ThreadSteps.Getter(field, write, Simulation.nanosSinceStart());
+          }
+        }
+      };
 
   Recorder(Program program, long symptomNanos) {
     this.symptomNanos = symptomNanos;
@@ -88,7 +102,10 @@ final class Recorder implements StepHooks.Listener {
   @Override
   public StepHooks.Frame current() {
     ThreadSteps thread = ThreadSteps.running();
-    return thread == null || thread.top == null ? StepHooks.Frame.UNRECORDED : thread.top;
+    if (thread == null) {
+      return StepHooks.Frame.UNRECORDED;
+    }
+    return thread.top == null ? calledByTest : thread.top;
   }
 
   /** What has cut the recording of values short, if anything. */
@@ -122,7 +139,7 @@ final class Recorder implements StepHooks.Listener {
 
   void onForeignCall(Step step, ForeignCall call) {
     Variable channel = call.channel();
-    if (channel != null && call.isOutput() && !NOT_TO_THE_SERVICE.contains(channel.name())) {
+    if (channel != null && channel.name().equals("ApplyChannel") && call.name().equals("send")) {
       lastHandOvers.put(step.server, step);
     }
   }
@@ -137,6 +154,7 @@ final class Recorder implements StepHooks.Listener {
     if (thread == null) {
       return Optional.empty();
     }
+    errands.onEvent(event, thread);
     Step step = thread.position().orElse(thread.latest);
     switch (event) {
       case Event.Called called -> thread.client = called.client();

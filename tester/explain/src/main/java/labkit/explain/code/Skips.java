@@ -8,8 +8,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the branches that could have changed a variable, had they gone the other way. */
@@ -19,6 +21,9 @@ final class Skips {
 
   /** One way out of a branch, and the nearest site on that way that changes a variable. */
   private record Skip(Site.Edge edge, Site effect, int distance) {}
+
+  /** A test, and the site that it has kept from running. */
+  record Skipped(Step test, Site effect) {}
 
   private record SiteOnServer(Site site, int server) {}
 
@@ -39,18 +44,56 @@ final class Skips {
   }
 
   private void addSkips(Site.Edge edge) {
-    Set<Site> seen = new HashSet<>(Set.of(edge.from()));
     Set<Variable> changed = new HashSet<>();
+    for (Skip skip : skipsOf(edge)) {
+      skip.effect.effects.stream()
+          .filter(changed::add)
+          .forEach(it -> byVariable.computeIfAbsent(it, _ -> new ArrayList<>()).add(skip));
+    }
+  }
+
+  /** One for each site that this way leads to, nearest first. */
+  private static List<Skip> skipsOf(Site.Edge edge) {
+    Set<Site> seen = new HashSet<>(Set.of(edge.from()));
+    List<Skip> skips = new ArrayList<>();
     List<Site> sites = guardedBy(List.of(edge), edge.from().method).filter(seen::add).toList();
     for (int distance = 0; distance <= MAX_DISTANCE; distance++) {
       for (Site site : sites) {
-        Skip skip = new Skip(edge, site, distance);
-        site.effects.stream()
-            .filter(changed::add)
-            .forEach(it -> byVariable.computeIfAbsent(it, _ -> new ArrayList<>()).add(skip));
+        skips.add(new Skip(edge, site, distance));
       }
       sites = sites.stream().flatMap(Skips::sitesBehind).filter(seen::add).toList();
     }
+    return skips;
+  }
+
+  /**
+   * Among these steps, the test that came closest to one of the wanted sites and went the other
+   * way. A site counts only if none of the steps has run it.
+   */
+  static Optional<Skipped> nearest(List<Step> steps, Predicate<Site> isWanted) {
+    Set<Site> run = new HashSet<>();
+    List<Step> lastTests =
+        steps.reversed().stream()
+            .filter(it -> (it.exit != null || !it.site.isBranch()) && run.add(it.site))
+            .filter(it -> it.site.isBranch())
+            .toList();
+    Skipped nearest = null;
+    int distance = Integer.MAX_VALUE;
+    for (Step test : lastTests) {
+      List<Skip> skips =
+          test.site.exits.stream()
+              .filter(it -> !it.equals(test.exit))
+              .flatMap(it -> skipsOf(it).stream())
+              .filter(it -> isWanted.test(it.effect) && !run.contains(it.effect))
+              .toList();
+      for (Skip skip : skips) {
+        if (skip.distance < distance && Dependences.isDecision(test)) {
+          nearest = new Skipped(test, skip.effect);
+          distance = skip.distance;
+        }
+      }
+    }
+    return Optional.ofNullable(nearest);
   }
 
   /** Those that a site guards, and those that its callees run unconditionally. */

@@ -37,6 +37,9 @@ final class Step {
     /** For a lambda, the step that has captured its values. */
     @Nullable Step creator;
 
+    /** Null if it is that of its caller, or unknown. */
+    Errands.@Nullable Errand errand;
+
     /** The server or clerk that it, or its nearest caller, is a method of. */
     @Nullable ObjectHistory self;
 
@@ -196,6 +199,16 @@ final class Step {
             .distinct()
             .filter(_ -> distance > 0)
             .flatMap(it -> it.withSources(it.thread == thread ? distance - 1 : 0)));
+  }
+
+  /** This step, and then each that is waiting for it on the same thread. */
+  Stream<Step> callers() {
+    return chain(it -> it.caller).takeWhile(it -> it.thread == thread);
+  }
+
+  /** Whether it is in the body of a state machine's doOp(), rather than in a helper. */
+  boolean isInDoOp() {
+    return site.method.name.equals("doOp");
   }
 
   /** The call with which its thread entered the solution. */

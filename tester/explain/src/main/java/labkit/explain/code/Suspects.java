@@ -6,13 +6,16 @@ import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import labkit.events.Event;
+import labkit.events.Act;
 import labkit.events.OpenQuestion;
-import labkit.events.RecordedEvent;
 import labkit.events.Violation;
+import labkit.explain.code.ActTracer.Scene;
 import labkit.explain.code.Lead.Role;
-import labkit.timeline.CodeTrace.Origin;
+import labkit.explain.code.Moments.Moment;
+import labkit.explain.code.Moments.Point;
 import labkit.usercode.UserCode;
 
 /**
@@ -24,46 +27,86 @@ final class Suspects {
   /** How many tests a wait's condition may consist of. */
   private static final int MAX_TESTS_OF_WAIT = 4;
 
+  /** Half a screen of 24 by 120 characters, less the indentation. */
+  private static final int MAX_ROWS = 12;
+
+  private static final int FACT_COLUMNS = 112;
+
+  private static final Set<Role> SUPPORTING =
+      Set.of(Role.ACTED, Role.ALLOWED, Role.WROTE, Role.HANDLED, Role.SKIPPED);
+
   private final Recording recording;
   private final Symptom symptom;
   private final Investigation.Question question;
   private final Starts starts;
   private final Facts facts;
 
-  private Suspects(Recording recording, Symptom symptom, boolean showsTimes) {
+  private final List<String> remarks = new ArrayList<>();
+
+  Suspects(Recording recording, Symptom symptom, Facts facts) {
     this.recording = recording;
     this.symptom = symptom;
+    this.facts = facts;
     question = symptom.question;
     starts = new Starts(recording, symptom);
-    facts = new Facts(showsTimes);
   }
 
-  static List<Lead> leads(Recording recording, Symptom symptom, boolean showsTimes) {
-    Suspects all = new Suspects(recording, symptom, showsTimes);
+  /** The most direct first, and no more than fit on a screen. Call this once. */
+  List<Lead> leads() {
+    List<Lead> all = new ArrayList<>(wrongWrite());
+    all.addAll(changedCommand());
     // The first account that applies is the most specific, and the others show its consequences.
-    List<Lead> account =
-        Stream.of(
-                all.exception(),
-                all.deadTask(),
-                symptom.heldLocks,
-                all.lostWakeup(),
-                all.ignoredKill(),
-                all.result(),
-                all.violation(),
-                all.ignoredReply(),
-                all.waitingCall())
-            .filter(it -> !it.isEmpty())
-            .findFirst()
-            .orElse(List.of());
-    return Stream.concat(account.stream(), all.stall().stream()).toList();
+    Stream.<Supplier<List<Lead>>>of(
+            this::deadTask,
+            this::exception,
+            () -> symptom.heldLocks,
+            this::lostWakeup,
+            this::ignoredKill,
+            this::headline,
+            this::getter,
+            this::result,
+            this::ignoredReply,
+            this::waitingCall,
+            this::failedCheck)
+        .map(Supplier::get)
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .ifPresent(all::addAll);
+    return Stream.concat(fit(all).stream(), stall().stream()).toList();
+  }
+
+  /** What {@link #leads} has found out besides the lines, as sentences. */
+  List<String> remarks() {
+    return remarks;
+  }
+
+  /** A line that only supports another is left out if it is listed already, or there is no room. */
+  private static List<Lead> fit(List<Lead> all) {
+    List<Lead> kept = new ArrayList<>();
+    int rows = 0;
+    for (Lead lead : all) {
+      boolean isOptional = SUPPORTING.contains(lead.role());
+      if (isOptional && kept.stream().anyMatch(it -> isSameLine(it, lead))) {
+        continue;
+      }
+      rows += 1 + Math.ceilDiv(lead.fact().length(), FACT_COLUMNS);
+      if (!isOptional || rows <= MAX_ROWS) {
+        kept.add(lead);
+      }
+    }
+    return kept;
+  }
+
+  private static boolean isSameLine(Lead one, Lead other) {
+    return one.place().getLineNumber() == other.place().getLineNumber()
+        && one.place().getClassName().equals(other.place().getClassName());
   }
 
   /** A service's thread that stalls on its way into Raft is shown at the service's line. */
   private Optional<Lead> stall() {
     return Optional.ofNullable(symptom.stalled)
         .map(step ->
-            step.chain(it -> it.caller)
-                .takeWhile(it -> it.thread == step.thread)
+            step.callers()
                 .filter(it -> !UserCode.isRaftFrame(it.site.place()))
                 .findFirst()
                 .orElse(step))
@@ -91,11 +134,21 @@ final class Suspects {
           .map(it -> Lead.at(it, Optional.empty(), Role.THREW, role))
           .toList();
     }
-    return withView(
-        facts.withValues(step, Role.THREW, role + callerOf(step)),
+    Lead thrower = facts.withValues(step, Role.THREW, role + callerOf(step));
+    Optional<StaleView> view =
         thrown instanceof ConcurrentModificationException
             ? StaleView.behind(step)
-            : Optional.empty());
+            : Optional.empty();
+    if (view.isPresent()) {
+      return withView(thrower, view);
+    }
+    // A violation before the exception is its cause, but any other only interprets it.
+    boolean isConsequence =
+        question.blamed().isPresent() && question.violation().filter(Violation::isSure).isPresent();
+    List<Lead> leads = new ArrayList<>(isConsequence ? headline() : List.of());
+    leads.addAll(tracer(List.of(step.server)).add(thrower, step).leads());
+    leads.addAll(isConsequence ? List.of() : headline());
+    return leads;
   }
 
   private List<Lead> deadTask() {
@@ -129,88 +182,130 @@ final class Suspects {
 
   // ---- Wrong results and violations
 
-  private Optional<Event> blamedEvent() {
-    return question.blamed().map(RecordedEvent::event);
+  private ActTracer tracer(List<Integer> servers) {
+    return new ActTracer(
+        recording, symptom, facts, new Scene(servers, symptom.moments, 0, Integer.MAX_VALUE));
   }
 
-  /** The step behind the first event that was certainly wrong. */
-  private Optional<Step> culprit() {
-    return Optional.ofNullable(symptom.blamed)
-        .filter(_ -> question.blamed().isPresent() && question.holdup().isEmpty())
-        .filter(_ -> question.violation().stream().allMatch(Violation::isSure));
+  private List<Lead> leadsOf(ActTracer tracer) {
+    remarks.addAll(tracer.remarks());
+    return tracer.leads();
   }
 
-  private List<Lead> violation() {
-    String action =
-        switch (blamedEvent().orElse(null)) {
-          case Event.Sent _, Event.Delivered _ -> "sent the request";
-          case Event.Applied _ -> "delivered the entry";
-          case Event.SnapshotApplied _ -> "delivered the snapshot";
-          case Event.Saved _ -> "saved the state";
-          case null, default -> "";
-        };
-    return culprit().stream()
-        .filter(it -> !action.isEmpty() && symptom.involves(it))
-        .map(it -> facts.withValues(it, Role.VIOLATED, action + " that revealed the violation"))
+  private List<Lead> wrongWrite() {
+    return symptom.wrongWrite.stream()
+        .filter(it -> it.place().number < symptom.blamedEnd)
+        .map(it ->
+            facts.of(
+                it.place(),
+                Role.MISWROTE,
+                "the first wrong write: " + it.text() + callerOf(it.place())))
         .toList();
   }
 
-  /** Where a wrong reply or result was computed, and where the server or the clerk returned it. */
-  private List<Lead> result() {
-    boolean isReply = blamedEvent().orElse(null) instanceof Event.Answered;
-    boolean isResult = blamedEvent().orElse(null) instanceof Event.Returned;
-    Step end =
-        culprit()
-            .filter(it -> isResult || (isReply && symptom.involves(it)))
-            .filter(it -> it.outermostCall().hasReturned)
-            .or(() -> starts.decisionOfFailedCall().filter(_ -> stuckStage().isEmpty()))
-            .orElse(null);
-    if (end == null) {
+  private List<Lead> changedCommand() {
+    ChangedCommands.Change change = symptom.changedCommand.orElse(null);
+    if (change == null) {
       return List.of();
     }
-    if (!end.site.returnsValue) {
-      return end.site.isBranch()
-          ? List.of(facts.withValues(end, Role.DECIDED, "the failing call made its last test here"))
-          : List.of();
-    }
-    String returned =
-        isReply ? "the handler returned the wrong reply here" : "the failing call returned here";
-    List<Value> path = symptom.isClerksFault() ? List.of() : pathOfResult(end);
-    if (path.isEmpty() || path.getLast().step.isOnSameLineAndCall(end)) {
-      return List.of(facts.withValues(end, Role.RETURNED, returned));
-    }
-    Step source = path.getLast().step;
-    String what = isReply ? "the wrong reply" : "the failing call's result";
-    String how = path.getLast().origin == Origin.COMPUTED ? "computed" : "obtained";
-    List<Lead> leads = new ArrayList<>();
-    leads.add(facts.withValues(source, Role.COMPUTED, "%s was %s here".formatted(what, how)));
+    remarks.add(change.describe());
+    Lead lead =
+        facts.ofChange(
+            change.write(),
+            Role.CHANGED_COMMAND,
+            ", which is part of entry %d's command".formatted(change.index()));
+    ActTracer tracer = tracer(List.of(change.write().step.server));
+    return tracer.add(lead, change.write().step).leads();
+  }
 
-    Step exit =
-        path.stream()
-            .map(it -> it.step)
-            .filter(it -> it.call.handledRpc != Step.NO_RPC)
-            .findFirst()
-            .orElse(end);
-    // A clerk that only passes on a server's reply has no part in it.
-    boolean isClerk = exit.server < 0 && source.server >= 0 && starts.calledServer().isEmpty();
-    if (!isClerk && !exit.call.equals(source.call)) {
-      leads.add(
-          facts.of(
-              exit, Role.RETURNED, exit.equals(end) ? returned : "the handler returned it here"));
+  /** The acts of the report's first violation, and of the stage at which work has stopped. */
+  private List<Lead> headline() {
+    return Stream.concat(question.violation().stream(), stuckStage().stream())
+        .distinct()
+        .flatMap(it -> actOf(it).stream())
+        .toList();
+  }
+
+  private List<Lead> actOf(Violation violation) {
+    Act act = violation.kind().act();
+    List<Lead> leads = new ArrayList<>();
+    if (violation.kind().isMissingReply() || act == Act.RETRIED) {
+      leads.addAll(ignoredReply());
+      leads.addAll(leads.isEmpty() ? waitingCall() : List.of());
+    }
+    List<Integer> servers =
+        Stream.concat(violation.servers().stream(), violation.subjects().servers().stream())
+            .distinct()
+            .toList();
+    boolean isBlamed = question.violation().equals(Optional.of(violation));
+    Step blamed = isBlamed ? symptom.blamed : null;
+    if (blamed != null && servers.contains(blamed.server) && violation.kind().isSymptom()) {
+      servers = List.of(blamed.server); // each of several may have done it, and this one did
+    }
+    Scene scene =
+        isBlamed && symptom.blamedEnd < Integer.MAX_VALUE
+            ? new Scene(servers, symptom.momentsAtBlamed, 0, symptom.blamedEnd)
+            : new Scene(servers, symptom.moments, violation.sinceNanos(), Integer.MAX_VALUE);
+    leads.addAll(leadsOf(new ActTracer(recording, symptom, facts, scene).trace(act)));
+    return leads;
+  }
+
+  /** A check that fails right after a getter is about that, and not about the call before it. */
+  private List<Lead> getter() {
+    ThreadSteps.Getter getter = symptom.getter;
+    if (getter == null || question.violation().isPresent()) {
+      return List.of();
+    }
+    List<Lead> leads = new ArrayList<>();
+    Step end = symptom.callEnd;
+    Value write = getter.write();
+    String field = getter.field().name();
+    if (end != null && (write == null || write.step.number < end.outermostCall().first.number)) {
+      String call = facts.errands().describeFailingCall().orElse("the last call");
+      String remark = "%s returned here without setting %s, which the test then read";
+      leads.add(facts.of(end, Role.RETURNED, remark.formatted(call, field)));
+    }
+    if (write != null) {
+      leads.add(facts.ofChange(write, Role.WROTE, ", the value that the test read"));
     }
     return leads;
   }
 
-  /** The returned value, and then each that it was copied from since the call began. */
-  private static List<Value> pathOfResult(Step end) {
-    int begin = end.outermostCall().first.number;
-    List<Value> path = new ArrayList<>();
-    Value value = end.lastValue;
-    while (value != null && value.step.number >= begin && path.size() < Value.MAX_CHAIN_LENGTH) {
-      path.add(value);
-      value = value.origin == Origin.COPY ? value.from : null;
+  /** Where the result of the call that failed a check was computed. */
+  private List<Lead> result() {
+    if (question.violation().isEmpty() && question.blamed().isPresent()) {
+      return leadsOf(tracer(List.of()).trace(Act.ANSWERED));
     }
-    return path;
+    return starts
+        .decisionOfFailedCall()
+        .filter(_ -> stuckStage().isEmpty())
+        .map(it ->
+            tracer(List.of()).traceResult(it, "the failing call's result", "the failing call"))
+        .map(this::leadsOf)
+        .orElse(List.of());
+  }
+
+  /** Without a violation, the check shows what was done: it names an act, or follows one. */
+  private List<Lead> failedCheck() {
+    Moment received =
+        symptom.moments.stream()
+            .filter(it -> it.thread() == symptom.failingThread && it.output() != null)
+            .filter(it -> it.point() == Point.ENTRY || it.point() == Point.SNAPSHOT)
+            .filter(it -> recording.endNanos() - it.nanos() <= Recording.MOMENT_NANOS)
+            .findFirst()
+            .orElse(null);
+    if (received != null) {
+      ActTracer tracer = tracer(List.of(received.server()));
+      tracer.traceOutput(received);
+      return leadsOf(received.point() == Point.SNAPSHOT ? tracer.trace(Act.COMPACTED) : tracer);
+    }
+    if (question.act().isPresent()) {
+      return leadsOf(tracer(symptom.servers).trace(question.act().get()));
+    }
+    return Optional.ofNullable(symptom.blamed)
+        .filter(it -> question.blamed().isEmpty() && it.site.returnsValue)
+        .map(it -> leadsOf(tracer(List.of()).traceLastCall(it)))
+        .orElse(List.of());
   }
 
   /** A call that began after kill(), and whose result depends on nothing that kill() changed. */
@@ -255,7 +350,8 @@ final class Suspects {
     String role = "the failing call tested the reply here, and sent the request again";
     return starts.retryOfFailedCall().stream()
         .filter(_ -> symptom.isClerksFault() && !symptom.isCutOff)
-        .map(it -> facts.withValues(it, Role.DECIDED, role))
+        .flatMap(it ->
+            tracer(List.of()).add(facts.withValues(it, Role.DECIDED, role), it).leads().stream())
         .toList();
   }
 
@@ -280,9 +376,19 @@ final class Suspects {
           waits, facts.ofChange(change, Role.CHANGED, ", but the waiting thread was not woken"));
     }
     List<Lead> leads = new ArrayList<>();
-    leads.add(facts.withValues(missed.test(), Role.TESTED, "the condition was last tested here"));
+    // The change may have come between the read and the rest of the test.
+    Step read =
+        missed
+            .test()
+            .withSources()
+            .flatMap(it -> it.chain(part -> part.previous).limit(MAX_TESTS_OF_WAIT))
+            .filter(it -> it.number < change.step.number)
+            .findFirst()
+            .orElse(missed.test());
+    leads.add(
+        facts.withValues(read, missed.test(), Role.TESTED, "the condition was last tested here"));
     leads.add(facts.ofChange(change, Role.CHANGED, " after that test"));
-    signalBefore(wait, missed.test()).ifPresent(leads::add);
+    signalBefore(wait, read).ifPresent(leads::add);
     leads.add(waits);
     return leads;
   }

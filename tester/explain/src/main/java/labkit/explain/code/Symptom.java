@@ -17,6 +17,22 @@ final class Symptom {
   /** The step at which the failed call has returned, or else the one that it has reached. */
   @Nullable Step callEnd;
 
+  /** The getter that the test called last, just before it failed. */
+  ThreadSteps.@Nullable Getter getter;
+
+  // What the servers had done by the first wrong event, and by the end. Both are newest first.
+  List<Moments.Moment> momentsAtBlamed = List.of();
+  List<Moments.Moment> moments = List.of();
+
+  /** The number of the first step after the first wrong event. */
+  int blamedEnd = Integer.MAX_VALUE;
+
+  /** The thread that failed the test, or negative. */
+  int failingThread = -1;
+
+  Optional<WriteChecks.Finding<Step>> wrongWrite = Optional.empty();
+  Optional<ChangedCommands.Change> changedCommand = Optional.empty();
+
   /** The innermost exception that has any of the solution's frames. */
   @Nullable Throwable thrown;
 

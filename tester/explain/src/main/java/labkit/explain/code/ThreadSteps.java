@@ -23,10 +23,19 @@ final class ThreadSteps {
     }
   }
 
+  /** A method that only returns a field has no steps. The write is null if there was none. */
+  record Getter(Variable field, @Nullable Value write, long nanos) {}
+
   final int number;
 
   /** The client whose operation it is running. */
   int client = NO_CLIENT;
+
+  /** The client's call that it is making, or whose request it is handling. */
+  Errands.@Nullable Errand errand;
+
+  /** What the test has read through a getter since this thread's last step. */
+  @Nullable Getter getter;
 
   /** Null while none of the solution's methods is running. */
   @Nullable Activation top;

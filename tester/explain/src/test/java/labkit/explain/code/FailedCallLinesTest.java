@@ -55,7 +55,13 @@ class FailedCallLinesTest {
       Subject subject, Optional<Violation> violation, Scenario scenario) {
     Investigation.Question question =
         new Investigation.Question(
-            subject, violation, Optional.empty(), Optional.empty(), /* hasThrown= */ false, 0);
+            subject,
+            violation,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            /* hasThrown= */ false,
+            0);
     return InvestigationTest.describe(
         Investigation.answer(
             question,

@@ -113,6 +113,7 @@ class InvestigationTest {
                   Optional.empty(),
                   Optional.empty(),
                   Optional.of(question),
+                  Optional.empty(),
                   /* hasThrown= */ false,
                   failureNanos),
               classesIn(HangSamples.class),

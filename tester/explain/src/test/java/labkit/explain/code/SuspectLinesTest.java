@@ -64,6 +64,7 @@ class SuspectLinesTest {
             Optional.empty(),
             run.result,
             Optional.empty(),
+            Optional.empty(),
             original.failure() != null,
             0);
     Investigation.Answer answer =

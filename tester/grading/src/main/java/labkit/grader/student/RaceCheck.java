@@ -23,7 +23,8 @@ import labkit.verdict.TaskResult;
 
 /**
  * Repeats a few passing runs under the race detector, which also finds static fields that servers
- * share. What it finds becomes a note, and never affects a verdict or the points. Thread-safe.
+ * share, and wrong writes to Raft's fields. What it finds becomes a note, and never affects a
+ * verdict or the points. Thread-safe.
  */
 final class RaceCheck {
 
@@ -129,7 +130,10 @@ final class RaceCheck {
   /** Leaves other notices to the graded runs, which have the same ones. */
   static List<RunNote> notesOn(TaskResult result) {
     Stream<Notice> sharing =
-        result.warnings().stream().filter(it -> it.subject() == Notice.Subject.SHARED_STATE);
+        result.warnings().stream()
+            .filter(it ->
+                it.subject() == Notice.Subject.SHARED_STATE
+                    || Notice.WRONG_WRITE.equals(it.topic()));
     return RunNote.of(
         Stream.concat(sharing, Stream.ofNullable(result.failure()).map(RaceCheck::describe))
             .toList());

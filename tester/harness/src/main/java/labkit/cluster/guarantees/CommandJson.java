@@ -3,6 +3,7 @@ package labkit.cluster.guarantees;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import labkit.events.OneLine;
 import labrpc.json.Json;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +47,16 @@ record CommandJson(String bytes) {
     return new String(raftState, ISO_8859_1).lastIndexOf(bytes) >= 0;
   }
 
+  String contrastedWith(CommandJson other) {
+    return OneLine.contrast(text(), other.text(), MAX_SHOWN_CHARS);
+  }
+
+  private String text() {
+    return new String(bytes.getBytes(ISO_8859_1), UTF_8);
+  }
+
   @Override
   public String toString() {
-    return StringUtils.abbreviate(new String(bytes.getBytes(ISO_8859_1), UTF_8), MAX_SHOWN_CHARS);
+    return StringUtils.abbreviate(text(), MAX_SHOWN_CHARS);
   }
 }

@@ -122,9 +122,11 @@ final class SafetyRules {
   void onCommand(int server, int index, Object command) {
     Applied first = firstApplied.putIfAbsent(index, new Applied(server, command));
     if (first != null && CommandJson.areDifferentValues(first.command, command)) {
+      CommandJson own = CommandJson.of(command);
+      CommandJson earlier = CommandJson.of(first.command);
       report(
           "S%d applied %s at index %d, but S%d had applied %s there",
-          server, CommandJson.of(command), index, first.server, CommandJson.of(first.command));
+          server, own.contrastedWith(earlier), index, first.server, earlier.contrastedWith(own));
     }
   }
 

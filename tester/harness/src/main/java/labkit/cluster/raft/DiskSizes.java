@@ -8,6 +8,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
+import labkit.events.Act;
 import labkit.events.Harm;
 import org.apiguardian.api.API;
 
@@ -22,6 +23,7 @@ public final class DiskSizes {
 
   /** The servers whose Raft state exceeds the limit, and how much of the log each has applied. */
   public static String ofLargeStates(ServerGroup servers, int limitBytes) {
+    TestRun.current().events().diagnosis().subjects().suspect(Act.DID_NOT_TAKE_SNAPSHOT);
     int maxApplied = servers.all().stream().mapToInt(servers::applied).max().orElse(0);
     return lines(
         servers,
@@ -50,6 +52,7 @@ public final class DiskSizes {
   /** Call this only for a failure, whose report will then look for what fills the snapshots. */
   public static String ofLargeSnapshots(ServerGroup servers, int limitBytes) {
     TestRun.current().events().diagnosis().ranker().setFailureHarm(Harm.SPACE);
+    TestRun.current().events().diagnosis().subjects().suspect(Act.TOOK_SNAPSHOT);
     return lines(
         servers,
         server -> servers.snapshotSize(server) > limitBytes,

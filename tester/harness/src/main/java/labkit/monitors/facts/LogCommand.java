@@ -30,7 +30,8 @@ public record LogCommand(String text, List<Request> requests, List<KvOperation> 
     return !text.equals(CommandReader.UNREADABLE);
   }
 
-  public String abbreviated() {
-    return OneLine.of(text, MAX_DISPLAY_LENGTH);
+  /** The part of its text in which it differs from the other command. */
+  public String contrastedWith(LogCommand other) {
+    return OneLine.contrast(text, other.text, MAX_DISPLAY_LENGTH);
   }
 }
