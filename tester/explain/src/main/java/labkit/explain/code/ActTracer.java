@@ -127,6 +127,8 @@ final class ActTracer {
       case Clue.Ran(Clue.Contract method, Effect due) ->
           lastStep(method::beginsAt)
               .ifPresent(it -> traceReaction(Reaction.of(recording, it), method.describe(), due));
+      case Clue.Stored(Point point) ->
+          moments(List.of(point), this::isActor).findFirst().ifPresent(this::traceStore);
       case Clue.Blocked() ->
           symptom
               .blockedThreads()
@@ -186,8 +188,8 @@ final class ActTracer {
         .filter(it -> conditions.stream().noneMatch(known -> known.call.equals(it.call)))
         .limit(MAX_CONDITIONS_FOLLOWED)
         .forEachOrdered(conditions::add);
-    if (conditions.isEmpty()) {
-      describeCaller(step).ifPresent(leads::add);
+    if (conditions.stream().allMatch(it -> it.call.equals(step.call))) {
+      describeCaller(step).ifPresent((conditions.isEmpty() ? leads : background)::add);
     }
     for (Step test : conditions) {
       boolean isNearest = test.equals(conditions.getFirst());
@@ -204,11 +206,11 @@ final class ActTracer {
         test, Role.ALLOWED, "this test led to " + allowed.site.describeFrom(test.site));
   }
 
-  /** If no test stands in a line's way, it ran because its method was called. */
+  /** If no caller has a test in a line's way, it ran because its method was called. */
   private Optional<Lead> describeCaller(Step step) {
     return Dependences.lineage(step).stream()
         .filter(it -> !it.site.method.sourceName.equals(step.site.method.sourceName))
-        .filter(it -> !it.site.method.isGenerated())
+        .filter(it -> !it.site.method.isGenerated() && !it.site.method.isConstructor())
         .findFirst()
         .map(it ->
             facts.of(it, Role.ALLOWED, "this call led to " + step.site.describeFrom(it.site)));
@@ -289,7 +291,7 @@ final class ActTracer {
       return add(facts.withValues(end, Role.RETURNED, returner + " returned here"), end);
     }
     Step source = path.getLast().step;
-    String how = path.getLast().origin == Origin.COMPUTED ? "computed" : "obtained";
+    String how = path.getLast().origin == Origin.COMPUTED || path.getLast().isStored ? "computed" : "obtained";
     add(facts.withValues(source, Role.COMPUTED, "%s was %s here".formatted(result, how)), source);
     // A line that passes the result on matters only for the test that let it do so.
     for (Value link : path.reversed()) {
@@ -309,6 +311,13 @@ final class ActTracer {
             !it.site.effects.isEmpty() && field.isAt(it.site) && it.changes().anyMatch(isWanted))
         .flatMap(it -> it.changes().filter(isWanted).findFirst())
         .ifPresent(it -> add(facts.ofChange(it, Role.WROTE, calledFrom(it)), it.step));
+  }
+
+  private void traceStore(Moment moment) {
+    Reaction.on(recording, moment.thread(), moment.begin())
+        .changes()
+        .findFirst()
+        .ifPresent(it -> leads.add(facts.ofChange(it, Role.HANDLED, " after " + moment.input())));
   }
 
   private void traceTest(Effect field) {

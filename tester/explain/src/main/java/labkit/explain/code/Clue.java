@@ -55,6 +55,9 @@ sealed interface Clue {
   /** The server's latest call of one of a contract's methods. */
   record Ran(Contract method, Effect due) implements Clue {}
 
+  /** What the server stored first after its latest input at this point. */
+  record Stored(Point point) implements Clue {}
+
   /** An RPC handler that is still running. */
   record Blocked() implements Clue {}
 
@@ -232,7 +235,7 @@ sealed interface Clue {
       case MOVED_SHARD -> List.of(produced(MOVE_HANDLER), blamed());
       case DID_NOT_REPLY ->
           List.of(handled(Effect.ANY, ENTRY, SNAPSHOT), new Ran(Contract.RSM_KILL, Effect.ANY));
-      case DID_NOT_RELEASE -> List.of(handled(Effect.ANY, START));
+      case DID_NOT_RELEASE -> List.of(new Stored(START));
       case DID_NOT_EXECUTE -> List.of(handled(Effect.DO_OP, ENTRY, SNAPSHOT));
       case DID_NOT_RESTORE -> List.of(handled(Effect.RESTORE, SNAPSHOT));
       case DID_NOT_TAKE_SNAPSHOT ->

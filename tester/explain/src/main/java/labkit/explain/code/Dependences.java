@@ -222,9 +222,15 @@ final class Dependences {
               && source.step.isInDoOp();
       value =
           isState || isRequest || (!isResult && source != null && source.step.server != end.server)
-              ? null
-              : source;
+              ? null : source;
     }
+    // A message with public fields is decided by the lines that fill it in.
+    int created = path.isEmpty() ? 0 : path.getLast().step.number;
+    path.stream()
+        .flatMap(it -> Stream.ofNullable(it.lastWrite))
+        .filter(it -> it.expression.kind == Expression.Kind.SET_FIELD && it.step.number >= created)
+        .findFirst()
+        .ifPresent(path::add);
     return path;
   }
 

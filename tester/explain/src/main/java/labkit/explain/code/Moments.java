@@ -155,7 +155,7 @@ final class Moments {
       case ContractEvent.SnapshotCalled it -> add(Point.SNAPSHOT_CALL, it.server(), NO_PEER, "");
       case ContractEvent.SubmitRefused it -> add(Point.REFUSAL, it.server(), NO_PEER, "");
       case ContractEvent.StartReturned it when indexes.stream().allMatch(i -> i == it.index()) ->
-          add(Point.START, it.server(), NO_PEER, "index " + it.index() + " from start()");
+          add(Point.START, it.server(), NO_PEER, "start() returned index %d in term %d".formatted(it.index(), it.term()));
       default -> {}
     }
   }

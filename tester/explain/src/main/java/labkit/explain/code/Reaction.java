@@ -15,6 +15,9 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
   /** How many steps of the whole run a reaction may span. */
   private static final int MAX_SPAN = 30_000;
 
+  /** A for loop fetches its next input just before it starts a turn. */
+  private static final int MAX_STEPS_OF_FETCH = 2;
+
   /** A thread's steps from a number on, until it comes back for its next input. */
   static Reaction on(Recording recording, int thread, int begin) {
     List<Step> steps = new ArrayList<>();
@@ -27,7 +30,7 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
                     && step.call.equals(first.call)
                     && !steps.isEmpty()
                     && step.firstPart().equals(step));
-        if (isNext) {
+        if (isNext || (steps.size() > MAX_STEPS_OF_FETCH && restartsLoopAround(step, first))) {
           break;
         }
         steps.add(step);
@@ -35,6 +38,11 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
     }
     Reaction own = new Reaction(steps, /* isHandedOver= */ false);
     return own.onlyHandsOver() ? own.continuation(recording).orElse(own) : own;
+  }
+
+  private static boolean restartsLoopAround(Step step, Step first) {
+    return step.startsIteration()
+        && first.callers().anyMatch(it -> it.call.equals(step.call) && step.site.index <= it.site.index);
   }
 
   /** The steps of one call, and of those that it has made. */

@@ -22,7 +22,7 @@ import simulated.Journeys;
 class CodeTraceTest {
   private static final Investigation.Question QUESTION =
       new Investigation.Question(
-          Subject.NONE,
+          Subject.NONE, Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),

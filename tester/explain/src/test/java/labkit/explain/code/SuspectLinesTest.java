@@ -94,28 +94,29 @@ class SuspectLinesTest {
     assertThat(leads(WrongResults.Forgetful::new))
         .containsExactly(
             "Forgetful.reset: the failing call's result was computed here; vote = -1",
-            "Forgetful.answer: the failing call returned here");
+            "Forgetful.answer: this call led to line N in reset");
   }
 
   @Test
-  void namesTheLineThatThrew() {
+  void namesTheLineThatThrewAndTheLastWriteThatItRead() {
     assertThat(leads(WrongResults.Throws::new))
         .containsExactly(
-            "Throws.answer: the exception was thrown here; next = 2 from line N in advance at T");
+            "Throws.answer: the exception was thrown here; next = 2 from line N in advance at T",
+"Throws.advance: set next to 2, which line N in answer read; called from line N in answer");
   }
 
   @Test
-  void namesTheCallerOfAnException() {
+  void namesTheCallerOfAnExceptionAndTheTestThatLedToIt() {
     assertThat(leads(WrongResults.ChangedAnyway::new))
-        .singleElement()
-        .asString()
-        .contains("the exception was thrown here, called from line N in answer");
+        .startsWith(
+            "ChangedAnyway.check: the exception was thrown here, called from line N in answer; amount = 5, limit = 2 from line N in answer at T",
+            "ChangedAnyway.check: this test led to line N; amount = 5, limit = 2 from line N in answer at T",
+            "ChangedAnyway.answer: set limit to 2, which line N in check read");
   }
 
   @Test
   void describesTheCallThatThrewRatherThanTheLatestOne() {
-    assertThat(leads(WrongResults.TwoSenders::new))
-        .singleElement()
+    assertThat(leads(WrongResults.TwoSenders::new)).first()
         .asString()
         .contains("thrown here, called from line N in answer", "peer = 1");
   }
