@@ -429,12 +429,12 @@ final class ActTracer {
             .orElse(steps.getFirst());
     if (test.isPresent()) {
       addTest(
-          facts.withValues(test.get(), Role.HANDLED, occasion + "this was the last test"),
+          facts.withValues(test.get(), Role.HANDLED, occasion + "it made this test"),
           test.get());
     }
     change.ifPresent(it ->
-        leads.add(facts.ofChange(it, Role.HANDLED, " for " + input + otherNames(changes, it))));
-    if (change.isEmpty() && test.isEmpty()) {
+        leads.add(facts.ofChange(it, Role.HANDLED, " for " + input + otherNames(reaction, changes, it))));
+    if (reaction.changes().findAny().isEmpty() && test.isEmpty()) {
       leads.add(facts.of(last, Role.HANDLED, occasion + "it got this far, and changed no field"));
     } else if (change.stream().noneMatch(it -> it.step.call.equals(last.call))
         && test.stream().noneMatch(it -> it.call.equals(last.call))) {
@@ -442,7 +442,7 @@ final class ActTracer {
     }
   }
 
-  private static String otherNames(List<Value> changes, Value shown) {
+  private static String otherNames(Reaction reaction, List<Value> changes, Value shown) {
     List<String> names =
         changes.stream()
             .flatMap(it -> Stream.ofNullable(it.variable))
@@ -450,7 +450,7 @@ final class ActTracer {
             .map(Variable::name)
             .distinct()
             .toList();
-    if (names.size() > MAX_NAMES) {
+    if (names.size() > MAX_NAMES || (names.isEmpty() && reaction.changes().count() > changes.size())) {
       return "";
     }
     return names.isEmpty()

@@ -109,6 +109,9 @@ final class Activation extends StateRecorder.Frame implements WriteChecks.Writer
       step.call.creator = creator;
       step.call.errand = parent == null ? thread.errand : null;
       thread.getter = null;
+      if (step.isInDoOp() && step.callers().skip(1).noneMatch(Step::isInDoOp)) {
+        thread.doOp = step.call;
+      }
       step.call.handledRpc = parent == null ? thread.requestId : Step.NO_RPC;
     } else if (!recorder.state.isOver) {
       step.follow(current);

@@ -62,7 +62,7 @@ final class ChangedReplies {
     if (outcome == null || outcome.result == null || answered.reply().isTruncated()) {
       return Optional.empty();
     }
-    JsonElement result = CommandReader.json(outcome.result);
+    JsonElement result = withoutClassName(CommandReader.json(outcome.result));
     return parse(answered.reply().text())
         .filter(it -> it.isJsonObject() && result.isJsonObject())
         .filter(it -> it.getAsJsonObject().keySet().equals(result.getAsJsonObject().keySet()))
@@ -76,6 +76,12 @@ final class ChangedReplies {
                     OneLine.of(it.path.substring(1)),
                     OneLine.contrast(it.result, it.reply, MAX_VALUE_LENGTH),
                     OneLine.contrast(it.reply, it.result, MAX_VALUE_LENGTH)));
+  }
+
+  private static JsonElement withoutClassName(JsonElement wrapped) {
+    return wrapped.isJsonObject() && wrapped.getAsJsonObject().size() == 1
+        ? wrapped.getAsJsonObject().asMap().values().iterator().next()
+        : wrapped;
   }
 
   private static Optional<JsonElement> parse(String json) {

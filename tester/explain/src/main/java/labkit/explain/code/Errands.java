@@ -51,11 +51,10 @@ final class Errands {
       case Event.Sent sent when sent.from().server().isEmpty() ->
           Optional.ofNullable(thread.errand).ifPresent(it -> byRpc.put(sent.rpc(), it));
       case Event.Delivered delivered -> thread.errand = byRpc.remove(delivered.rpc());
-      case ContractEvent.Executed executed ->
-          Stream.ofNullable(thread.latest)
-              .flatMap(it -> it.callers().filter(Step::isInDoOp))
-              .filter(it -> it.call.errand == null)
-              .forEach(it -> it.call.errand = new ForEntry(executed.index(), executed.request()));
+      case ContractEvent.Executed executed when thread.doOp != null -> {
+        thread.doOp.errand = new ForEntry(executed.index(), executed.request());
+        thread.doOp = null;
+      }
       default -> {}
     }
   }

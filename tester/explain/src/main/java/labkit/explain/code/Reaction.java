@@ -79,7 +79,7 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
   Optional<Reaction> innermostHandler(Recording recording) {
     return steps.reversed().stream()
         .filter(it -> isHandedOver && it.position == 0)
-        .filter(it -> linksOfArguments(it).anyMatch(link -> link.step.server != it.server))
+        .filter(it -> linksOfArguments(it).anyMatch(link -> link.step.server != it.server || link.step.equals(steps.getFirst())))
         .findFirst()
         .map(it -> of(recording, it));
   }

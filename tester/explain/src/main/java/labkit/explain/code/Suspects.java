@@ -213,7 +213,7 @@ final class Suspects {
         facts.ofChange(
             change.write(),
             Role.CHANGED_COMMAND,
-            ", which is part of entry %d's command".formatted(change.index()));
+            ", and so changed entry %d's command".formatted(change.index()));
     ActTracer tracer = tracer(List.of(change.write().step.server));
     return tracer.add(lead, change.write().step).leads();
   }

@@ -34,6 +34,9 @@ final class ThreadSteps {
   /** The client's call that it is making, or whose request it is handling. */
   Errands.@Nullable Errand errand;
 
+  /** The call of doOp() whose entry will be known once it has returned. */
+  Step.@Nullable Call doOp;
+
   /** What the test has read through a getter since this thread's last step. */
   @Nullable Getter getter;
 
