@@ -324,7 +324,16 @@ final class ActTracer {
     lastStep(step ->
             step.site.isBranch()
                 && step.reads().anyMatch(it -> it.variable != null && field.isOn(it.variable)))
-        .ifPresent(it -> addTest(facts.withValues(it, Role.HANDLED, "tested the field here"), it));
+        .ifPresent(it -> addTest(facts.withValues(it, Role.HANDLED, "tested %s here".formatted(nameIn(it, field))), it));
+  }
+
+  private static String nameIn(Step test, Effect field) {
+    return test.reads()
+        .flatMap(it -> Stream.ofNullable(it.variable))
+        .filter(field::isOn)
+        .findFirst()
+        .orElseThrow()
+        .name();
   }
 
   private void addTest(Lead lead, Step test) {
@@ -383,7 +392,7 @@ final class ActTracer {
         .findFirst()
         .ifPresent(it -> {
           Reaction whole = Reaction.on(recording, it.thread(), it.begin());
-          Optional<Reaction> handler = whole.innermostHandler(recording);
+          Optional<Reaction> handler = whole.isHandedOver() || !isHandler(it) ? whole.innermostHandler(recording) : Optional.empty();
           traceReaction(handler.orElse(whole), it.input(), due);
           if (handler.isPresent()
               && whole.steps().stream().noneMatch(step -> due.isAt(step.site))) {
@@ -404,7 +413,10 @@ final class ActTracer {
     }
     String occasion = "for " + input + ", ";
     boolean isDone = steps.stream().anyMatch(it -> due.isAt(it.site));
-    if (!isDone && addSkip(steps, due, occasion)) {
+    // A helper that skips the effect may only be one of several ways to it.
+    if (!isDone
+        && addSkip(steps, due, occasion)
+        && leads.getLast().place().getMethodName().equals(steps.getFirst().site.method.name)) {
       return;
     }
     // A constructor, a reader thread and snapshot() all call into other layers.

@@ -258,6 +258,9 @@ final class Activation extends StateRecorder.Frame implements WriteChecks.Writer
   @Override
   public void exit() {
     thread.top = parent;
+    if (parent == null) {
+      thread.result = values == null ? null : values.returned;
+    }
     Step last = current;
     if (last != null && !recorder.state.isOver) {
       last.call.hasReturned = true;

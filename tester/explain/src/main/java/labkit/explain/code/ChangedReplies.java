@@ -1,8 +1,8 @@
 package labkit.explain.code;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -56,74 +56,56 @@ final class ChangedReplies {
     return outcome != null && !outcome.isDone;
   }
 
-  /** Empty unless the result and the reply have the same fields, with different values. */
+  /** Empty unless the handler has returned an object of the result's class, with other values. */
   Optional<String> describe(Event.Answered answered, String method, int thread) {
     Outcome outcome = outcomes.get(thread);
-    if (outcome == null || outcome.result == null || answered.reply().isTruncated()) {
+    ThreadSteps handler = ThreadSteps.running();
+    Object reply = handler == null ? null : handler.result;
+    if (outcome == null
+        || outcome.result == null
+        || reply == null
+        || !reply.getClass().equals(outcome.result.getClass())) {
       return Optional.empty();
     }
-    JsonElement result = withoutClassName(CommandReader.json(outcome.result));
-    return parse(answered.reply().text())
-        .filter(it -> it.isJsonObject() && result.isJsonObject())
-        .filter(it -> it.getAsJsonObject().keySet().equals(result.getAsJsonObject().keySet()))
-        .flatMap(reply -> firstDifference("", result, reply))
+    return firstDifference("", CommandReader.json(outcome.result), CommandReader.json(reply))
         .map(it ->
             "S%d's reply to %s is not the result that submit() gave it%s: %s is %s in the result, but %s in the reply"
                 .formatted(
                     answered.server(),
                     method,
                     outcome.index > 0 ? " for entry " + outcome.index : "",
-                    OneLine.of(it.path.substring(1)),
+                    OneLine.of(it.path.isEmpty() ? "the value" : it.path.substring(1)),
                     OneLine.contrast(it.result, it.reply, MAX_VALUE_LENGTH),
                     OneLine.contrast(it.reply, it.result, MAX_VALUE_LENGTH)));
   }
 
-  private static JsonElement withoutClassName(JsonElement wrapped) {
-    return wrapped.isJsonObject() && wrapped.getAsJsonObject().size() == 1
-        ? wrapped.getAsJsonObject().asMap().values().iterator().next()
-        : wrapped;
-  }
-
-  private static Optional<JsonElement> parse(String json) {
-    try {
-      return Optional.of(JsonParser.parseString(json));
-    } catch (JsonParseException _) {
-      return Optional.empty();
-    }
-  }
-
-  /** Values of different shapes are only encoded differently, for all that the kit knows. */
   private static Optional<Difference> firstDifference(
       String path, JsonElement result, JsonElement reply) {
-    if (result.isJsonObject() && reply.isJsonObject()) {
-      Map<String, JsonElement> replied = reply.getAsJsonObject().asMap();
-      return result.getAsJsonObject().entrySet().stream()
-          .filter(it -> !it.getValue().isJsonNull())
-          .flatMap(it -> {
-            String inner = path + "." + it.getKey();
-            JsonElement other = replied.get(it.getKey());
-            return (other == null
-                    ? Optional.of(new Difference(inner, it.getValue().toString(), "absent"))
-                    : firstDifference(inner, it.getValue(), other))
-                .stream();
-          })
-          .findFirst();
-    } else if (result.isJsonArray() && reply.isJsonArray()) {
-      return IntStream.range(
-              0, Math.min(result.getAsJsonArray().size(), reply.getAsJsonArray().size()))
-          .boxed()
-          .flatMap(i ->
+    if (result.equals(reply)) {
+      return Optional.empty();
+    }
+    if (result instanceof JsonObject first
+        && reply instanceof JsonObject second
+        && first.keySet().equals(second.keySet())) {
+      return first.keySet().stream()
+          .flatMap(name ->
               firstDifference(
-                  path + "[" + i + "]",
-                  result.getAsJsonArray().get(i),
-                  reply.getAsJsonArray().get(i))
+                  isClassName(name) ? path : path + "." + name, first.get(name), second.get(name))
                   .stream())
           .findFirst();
     }
-    return result.isJsonPrimitive()
-            && reply.isJsonPrimitive()
-            && !result.getAsString().equals(reply.getAsString())
-        ? Optional.of(new Difference(path, result.toString(), reply.toString()))
-        : Optional.empty();
+    if (result instanceof JsonArray first
+        && reply instanceof JsonArray second
+        && first.size() == second.size()) {
+      return IntStream.range(0, first.size())
+          .boxed()
+          .flatMap(i -> firstDifference(path, first.get(i), second.get(i)).stream())
+          .findFirst();
+    }
+    return Optional.of(new Difference(path, result.toString(), reply.toString()));
+  }
+
+  private static boolean isClassName(String name) {
+    return !name.isEmpty() && Character.isUpperCase(name.charAt(0));
   }
 }

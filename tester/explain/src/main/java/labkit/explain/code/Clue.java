@@ -228,9 +228,7 @@ sealed interface Clue {
       case REFUSED -> List.of(produced(REFUSAL, SERVICE_HANDLER));
       case TOOK_SNAPSHOT ->
           List.of(
-              produced(SNAPSHOT_CALL),
-              new Ran(Contract.SERVICE_SNAPSHOT, Effect.ANY),
-              new Ran(Contract.RAFT_SNAPSHOT, Effect.SAVE));
+              produced(SNAPSHOT_CALL), new Ran(Contract.SERVICE_SNAPSHOT, Effect.ANY));
       case HANDED_OVER_SHARD -> List.of(produced(FREEZE_HANDLER), produced(MOVE_HANDLER));
       case MOVED_SHARD -> List.of(produced(MOVE_HANDLER), blamed());
       case DID_NOT_REPLY ->

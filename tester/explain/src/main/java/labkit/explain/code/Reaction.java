@@ -75,11 +75,11 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
         .map(it -> new Reaction(of(recording, it).steps, /* isHandedOver= */ true));
   }
 
-  /** An event loop dispatches each message to a method of its own, and then does its other work. */
+  /** The last method that was given the message, which a callback or an event loop passes on. */
   Optional<Reaction> innermostHandler(Recording recording) {
     return steps.reversed().stream()
-        .filter(it -> isHandedOver && it.position == 0)
-        .filter(it -> linksOfArguments(it).anyMatch(link -> link.step.server != it.server || link.step.equals(steps.getFirst())))
+        .filter(it -> it.position == 0)
+        .filter(it -> linksOfArguments(it).anyMatch(link -> link.step.server != it.server || (isHandedOver && link.step.equals(steps.getFirst()))))
         .findFirst()
         .map(it -> of(recording, it));
   }

@@ -232,6 +232,7 @@ final class Suspects {
     if (violation.kind().isMissingReply() || act == Act.RETRIED) {
       leads.addAll(ignoredReply());
       leads.addAll(leads.isEmpty() ? waitingCall() : List.of());
+      leads.addAll(leads.isEmpty() && act == Act.RETRIED ? retryingCall() : List.of());
     }
     List<Integer> servers =
         Stream.concat(violation.servers().stream(), violation.subjects().servers().stream())
@@ -302,8 +303,10 @@ final class Suspects {
     if (question.act().isPresent()) {
       return leadsOf(tracer(symptom.servers).trace(question.act().get()));
     }
-    return Optional.ofNullable(symptom.blamed)
-        .filter(it -> question.blamed().isEmpty() && it.site.returnsValue)
+    return recording
+        .last(it -> it.thread == symptom.failingThread)
+        .filter(_ -> question.violation().isEmpty() && stuckStage().isEmpty())
+        .filter(it -> it.site.returnsValue && it.outermostCall().hasReturned)
         .map(it -> leadsOf(tracer(List.of()).traceLastCall(it)))
         .orElse(List.of());
   }
@@ -353,6 +356,17 @@ final class Suspects {
         .flatMap(it ->
             tracer(List.of()).add(facts.withValues(it, Role.DECIDED, role), it).leads().stream())
         .toList();
+  }
+
+  /** Where a clerk's loop has got to, and the test that keeps it there. */
+  private List<Lead> retryingCall() {
+    return Optional.ofNullable(symptom.callEnd)
+        .filter(it -> !it.outermostCall().hasReturned && !symptom.isCutOff)
+        .map(it ->
+            tracer(List.of())
+                .add(facts.of(it, Role.DECIDED, "the failing call has got this far"), it)
+                .leads())
+        .orElse(List.of());
   }
 
   /** In the order in which they ran. */

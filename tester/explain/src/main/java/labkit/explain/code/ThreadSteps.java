@@ -34,6 +34,9 @@ final class ThreadSteps {
   /** The client's call that it is making, or whose request it is handling. */
   Errands.@Nullable Errand errand;
 
+  /** What its latest outermost call, such as a handler, has returned. */
+  @Nullable Object result;
+
   /** The call of doOp() whose entry will be known once it has returned. */
   Step.@Nullable Call doOp;
 

@@ -24,6 +24,9 @@ final class ValueFrame {
   /** By slot. */
   private final @Nullable Value[] locals;
 
+  /** What the call has returned. */
+  @Nullable Object returned;
+
   private int parametersRead;
   private @Nullable ObjectHistory self;
 
@@ -271,6 +274,7 @@ final class ValueFrame {
   }
 
   private Value returnResult(Step step, Expression expression) {
+    returned = registers.object(expression, 0);
     Value value = registers.lastOperandAs(step, expression);
     if (parent != null && isCalledDirectly()) {
       parent.outgoing.returned = value;
