@@ -74,8 +74,12 @@ final class ActTracer {
                 Collectors.partitioningBy(
                     ActTracer::isInitialValue,
                     Collectors.mapping(this::describe, Collectors.toList())));
-    return Stream.of(leads, writes.get(false), background, writes.get(true))
-        .flatMap(it -> Objects.requireNonNull(it).stream())
+    return Stream.of(
+            leads,
+            writes.getOrDefault(false, List.of()),
+            background,
+            writes.getOrDefault(true, List.of()))
+        .flatMap(List::stream)
         .toList();
   }
 
@@ -291,7 +295,10 @@ final class ActTracer {
       return add(facts.withValues(end, Role.RETURNED, returner + " returned here"), end);
     }
     Step source = path.getLast().step;
-    String how = path.getLast().origin == Origin.COMPUTED || path.getLast().isStored ? "computed" : "obtained";
+    String how =
+        path.getLast().origin == Origin.COMPUTED || path.getLast().isStored
+            ? "computed"
+            : "obtained";
     add(facts.withValues(source, Role.COMPUTED, "%s was %s here".formatted(result, how)), source);
     // A line that passes the result on matters only for the test that let it do so.
     for (Value link : path.reversed()) {
@@ -324,7 +331,10 @@ final class ActTracer {
     lastStep(step ->
             step.site.isBranch()
                 && step.reads().anyMatch(it -> it.variable != null && field.isOn(it.variable)))
-        .ifPresent(it -> addTest(facts.withValues(it, Role.HANDLED, "tested %s here".formatted(nameIn(it, field))), it));
+        .ifPresent(it ->
+            addTest(
+                facts.withValues(it, Role.HANDLED, "tested %s here".formatted(nameIn(it, field))),
+                it));
   }
 
   private static String nameIn(Step test, Effect field) {
@@ -385,24 +395,23 @@ final class ActTracer {
             .findFirst()
             .orElse(null);
     Predicate<Moment> isOver =
-        it -> isHandler(it) || it.nanos() < recording.endNanos() - Recording.MOMENT_NANOS;
+        it -> it.point().isHandler() || it.nanos() < recording.endNanos() - Recording.MOMENT_NANOS;
     all.stream()
         .filter(it -> it.point() == first || it.point() == Point.SNAPSHOT)
         .filter(isOver)
         .findFirst()
         .ifPresent(it -> {
           Reaction whole = Reaction.on(recording, it.thread(), it.begin());
-          Optional<Reaction> handler = whole.isHandedOver() || !isHandler(it) ? whole.innermostHandler(recording) : Optional.empty();
+          Optional<Reaction> handler =
+              whole.isHandedOver() || !it.point().isHandler()
+                  ? whole.innermostHandler(recording)
+                  : Optional.empty();
           traceReaction(handler.orElse(whole), it.input(), due);
           if (handler.isPresent()
               && whole.steps().stream().noneMatch(step -> due.isAt(step.site))) {
             addSkip(whole.steps(), due, "for " + it.input() + ", ");
           }
         });
-  }
-
-  private static boolean isHandler(Moment moment) {
-    return moment.point().name().endsWith("_HANDLER");
   }
 
   /** Shows the test that skipped what was due, or else the last decision and the last change. */
@@ -441,11 +450,11 @@ final class ActTracer {
             .orElse(steps.getFirst());
     if (test.isPresent()) {
       addTest(
-          facts.withValues(test.get(), Role.HANDLED, occasion + "it made this test"),
-          test.get());
+          facts.withValues(test.get(), Role.HANDLED, occasion + "it made this test"), test.get());
     }
     change.ifPresent(it ->
-        leads.add(facts.ofChange(it, Role.HANDLED, " for " + input + otherNames(reaction, changes, it))));
+        leads.add(
+            facts.ofChange(it, Role.HANDLED, " for " + input + otherNames(reaction, changes, it))));
     if (reaction.changes().findAny().isEmpty() && test.isEmpty()) {
       leads.add(facts.of(last, Role.HANDLED, occasion + "it got this far, and changed no field"));
     } else if (change.stream().noneMatch(it -> it.step.call.equals(last.call))
@@ -462,7 +471,8 @@ final class ActTracer {
             .map(Variable::name)
             .distinct()
             .toList();
-    if (names.size() > MAX_NAMES || (names.isEmpty() && reaction.changes().count() > changes.size())) {
+    if (names.size() > MAX_NAMES
+        || (names.isEmpty() && reaction.changes().count() > changes.size())) {
       return "";
     }
     return names.isEmpty()

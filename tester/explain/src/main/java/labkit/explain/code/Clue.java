@@ -227,8 +227,7 @@ sealed interface Clue {
               new Ran(Contract.SERVICE_SNAPSHOT, Effect.ANY));
       case REFUSED -> List.of(produced(REFUSAL, SERVICE_HANDLER));
       case TOOK_SNAPSHOT ->
-          List.of(
-              produced(SNAPSHOT_CALL), new Ran(Contract.SERVICE_SNAPSHOT, Effect.ANY));
+          List.of(produced(SNAPSHOT_CALL), new Ran(Contract.SERVICE_SNAPSHOT, Effect.ANY));
       case HANDED_OVER_SHARD -> List.of(produced(FREEZE_HANDLER), produced(MOVE_HANDLER));
       case MOVED_SHARD -> List.of(produced(MOVE_HANDLER), blamed());
       case DID_NOT_REPLY ->

@@ -222,7 +222,8 @@ final class Dependences {
               && source.step.isInDoOp();
       value =
           isState || isRequest || (!isResult && source != null && source.step.server != end.server)
-              ? null : source;
+              ? null
+              : source;
     }
     // A message with public fields is decided by the lines that fill it in.
     int created = path.isEmpty() ? 0 : path.getLast().step.number;

@@ -51,8 +51,9 @@ final class Errands {
       case Event.Sent sent when sent.from().server().isEmpty() ->
           Optional.ofNullable(thread.errand).ifPresent(it -> byRpc.put(sent.rpc(), it));
       case Event.Delivered delivered -> thread.errand = byRpc.remove(delivered.rpc());
-      case ContractEvent.Executed executed when thread.doOp != null -> {
-        thread.doOp.errand = new ForEntry(executed.index(), executed.request());
+      case ContractEvent.Executed executed -> {
+        Optional.ofNullable(thread.doOp)
+            .ifPresent(it -> it.errand = new ForEntry(executed.index(), executed.request()));
         thread.doOp = null;
       }
       default -> {}

@@ -51,7 +51,11 @@ final class Moments {
     SNAPSHOT_CALL,
     /** For the entry in question, if there is one. */
     START,
-    REFUSAL
+    REFUSAL;
+
+    boolean isHandler() {
+      return compareTo(VOTE_HANDLER) >= 0 && compareTo(SERVICE_HANDLER) <= 0;
+    }
   }
 
   static final int NO_PEER = Integer.MIN_VALUE;
@@ -155,7 +159,11 @@ final class Moments {
       case ContractEvent.SnapshotCalled it -> add(Point.SNAPSHOT_CALL, it.server(), NO_PEER, "");
       case ContractEvent.SubmitRefused it -> add(Point.REFUSAL, it.server(), NO_PEER, "");
       case ContractEvent.StartReturned it when indexes.stream().allMatch(i -> i == it.index()) ->
-          add(Point.START, it.server(), NO_PEER, "start() returned index %d in term %d".formatted(it.index(), it.term()));
+          add(
+              Point.START,
+              it.server(),
+              NO_PEER,
+              "start() returned index %d in term %d".formatted(it.index(), it.term()));
       default -> {}
     }
   }

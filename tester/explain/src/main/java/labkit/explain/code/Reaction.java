@@ -42,7 +42,9 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
 
   private static boolean restartsLoopAround(Step step, Step first) {
     return step.startsIteration()
-        && first.callers().anyMatch(it -> it.call.equals(step.call) && step.site.index <= it.site.index);
+        && first
+            .callers()
+            .anyMatch(it -> it.call.equals(step.call) && step.site.index <= it.site.index);
   }
 
   /** The steps of one call, and of those that it has made. */
@@ -79,7 +81,11 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
   Optional<Reaction> innermostHandler(Recording recording) {
     return steps.reversed().stream()
         .filter(it -> it.position == 0)
-        .filter(it -> linksOfArguments(it).anyMatch(link -> link.step.server != it.server || (isHandedOver && link.step.equals(steps.getFirst()))))
+        .filter(it ->
+            linksOfArguments(it)
+                .anyMatch(link ->
+                    link.step.server != it.server
+                        || (isHandedOver && link.step.equals(steps.getFirst()))))
         .findFirst()
         .map(it -> of(recording, it));
   }

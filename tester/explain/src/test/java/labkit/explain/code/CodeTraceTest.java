@@ -22,7 +22,8 @@ import simulated.Journeys;
 class CodeTraceTest {
   private static final Investigation.Question QUESTION =
       new Investigation.Question(
-          Subject.NONE, Optional.empty(),
+          Subject.NONE,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),

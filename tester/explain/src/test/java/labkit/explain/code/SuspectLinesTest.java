@@ -102,7 +102,7 @@ class SuspectLinesTest {
     assertThat(leads(WrongResults.Throws::new))
         .containsExactly(
             "Throws.answer: the exception was thrown here; next = 2 from line N in advance at T",
-"Throws.advance: set next to 2, which line N in answer read; called from line N in answer");
+            "Throws.advance: set next to 2, which line N in answer read; called from line N in answer");
   }
 
   @Test
@@ -116,7 +116,8 @@ class SuspectLinesTest {
 
   @Test
   void describesTheCallThatThrewRatherThanTheLatestOne() {
-    assertThat(leads(WrongResults.TwoSenders::new)).first()
+    assertThat(leads(WrongResults.TwoSenders::new))
+        .first()
         .asString()
         .contains("thrown here, called from line N in answer", "peer = 1");
   }
