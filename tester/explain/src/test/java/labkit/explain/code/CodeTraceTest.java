@@ -26,6 +26,7 @@ class CodeTraceTest {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           false,
           Long.MAX_VALUE);
 
