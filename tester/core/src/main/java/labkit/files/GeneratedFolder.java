@@ -153,7 +153,8 @@ public final class GeneratedFolder {
 
   private void append(String checksum) throws IOException {
     if (checksums.add(checksum)) {
-      Files.writeString(FileTree.withParents(ownList), checksum + "\n", CREATE, APPEND);
+      Files.createDirectories(ownList.toAbsolutePath().getParent());
+      Files.writeString(ownList, checksum + "\n", CREATE, APPEND);
     }
   }
 
