@@ -17,6 +17,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.PlannedTest;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.TestList;
+import labkit.grader.grades.UnreachablePoints;
 
 /**
  * An assignment's one plan, which is the instructor's file. The results folder has a copy, so that
@@ -77,7 +78,9 @@ record AssignmentPlan(Assignment assignment, TestList testList) {
         return plan;
       }
     }
-    return PlanFile.read(file, testList);
+    Plan checked = PlanFile.read(file, testList);
+    new UnreachablePoints(checked, testList).requireNoHopelessPart();
+    return checked;
   }
 
   /** Says so if the grades do not follow the instructor's file, although that has their name. */

@@ -101,7 +101,9 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
       throw new UsageException(
           "a hosted autograder cannot wait for parts that you grade by hand; remove \"byHand\" from the plan, and grade those on the host");
     }
-    new UnreachablePoints(plan, testList).warnings().forEach(System.err::println);
+    UnreachablePoints unreachable = new UnreachablePoints(plan, testList);
+    unreachable.requireNoHopelessPart();
+    unreachable.warnings().forEach(System.err::println);
     warnOfHostLimits(plan, testList, timeLimitSeconds);
     course.openKey();
     Set<String> packages = plan.submittedPackages(testList);

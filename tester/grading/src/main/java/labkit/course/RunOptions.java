@@ -136,7 +136,9 @@ final class RunOptions {
       MakeVariables.assignments().registerSecrets(file);
     }
     testList.requireRunnable(plan);
-    new UnreachablePoints(plan, testList).warnings().forEach(System.err::println);
+    UnreachablePoints unreachable = new UnreachablePoints(plan, testList);
+    unreachable.requireNoHopelessPart();
+    unreachable.warnings().forEach(System.err::println);
     return plan;
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static labkit.ProjectLayout.CURRENT;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,10 +16,12 @@ import labkit.course.intake.Batch;
 import labkit.course.intake.BatchReader;
 import labkit.course.intake.Reading;
 import labkit.course.intake.RowReader;
+import labkit.course.results.Grades;
 import labkit.grader.ResultsFolder;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.KitRecord;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.Samples;
@@ -88,10 +91,19 @@ final class Gradebook {
     for (String id : batch.rows()) {
       Reading reading = new RowReader(out, plan, testList).read(id).orElseThrow();
       reading.messages().forEach(message -> printed.add(id + ": " + message));
+            printed.addAll(updateRow(id));
       store(id, reading.submission());
     }
     printed.addAll(new IdentityNotes(out).possibleDuplicates(batch.rows()));
     return printed;
+  }
+
+  /** Returns what the grader logs when it sees the row's new upload. */
+  private List<String> updateRow(String id) throws IOException {
+    Path log = Files.writeString(out.path().resolve("grading.log"), "");
+    KitRecord kit = new KitRecord(plan.name(), "key", KIT, "", "", Map.of(), Map.of());
+    new Grades(out, plan, testList, kit).update(id);
+    return Files.readAllLines(log);
   }
 
   static List<Submission> read(Path source) throws IOException {

@@ -141,12 +141,14 @@ record RowFiles(ResultsFolder results, String id) {
     return copy;
   }
 
-  private String describeReplacement(SubmissionResult earlier, IntakeFile now, Path copy) {
+  private String describeReplacement(SubmissionResult earlier, IntakeFile now, Path copy)
+      throws IOException {
     return PlainText.sanitizeLine(
-        "%s: replacing the earlier grade (%s), because %s; it is kept in %s"
+        "%s: replacing the earlier grade (%s%s), because %s; it is kept in %s"
             .formatted(
                 id,
                 StringUtils.defaultIfEmpty(earlier.score(), "awaiting review"),
+                IntakeFile.read(folder()).map(intake -> ", from " + intake.source()).orElse(""),
                 now.status() == Status.REVIEW
                     ? "the submission now needs review"
                     : now.source() + " has other code",

@@ -17,11 +17,10 @@ import labkit.events.Report.Role;
  *
  * <p>Format 2 adds skipped runs, in which the solution never reached the state that the test
  * checks: the outcome {@code SKIPPED} in a journal, and the field {@code skipped} in a result. Only
- * lines and results with such runs use it, so all other files stay byte for byte as earlier kits
- * wrote them.
+ * lines and results with such runs use it.
  *
- * <p>An optional field, such as {@code kitVersion} or {@code outdated}, needs no new number. Files
- * without it are unchanged, and an older kit rejects a file with it instead of misreading it.
+ * <p>An optional field, such as {@code kitVersion}, needs no new number, because a kit rejects a
+ * field that it does not know instead of misreading the file.
  *
  * <p>If an older kit would misread a file after your change:
  *

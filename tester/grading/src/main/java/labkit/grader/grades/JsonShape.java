@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,11 +65,12 @@ final class JsonShape {
 
   static List<String> problems(JsonElement json, Type type, String rootPath) {
     JsonShape shape = new JsonShape();
-    shape.check(json, type, rootPath);
+    shape.check(json, type, () -> rootPath);
     return shape.problems;
   }
 
-  private void check(JsonElement json, Type type, String path) {
+  /** Only a problem needs its path, and making one safe to print costs more than the check. */
+  private void check(JsonElement json, Type type, Supplier<String> path) {
     if (type instanceof ParameterizedType map && map.getRawType() == Map.class) {
       checkMap(json, map.getActualTypeArguments()[1], path);
     } else if (type instanceof ParameterizedType list) {
@@ -93,13 +96,13 @@ final class JsonShape {
     } else if (json instanceof JsonObject object) {
       checkFields(object, FIELDS.get((Class<?>) type), path);
     } else {
-      expect(false, path.isEmpty() ? "the top-level value" : path, "an object", json);
+      expect(false, () -> StringUtils.defaultIfEmpty(path.get(), "the top-level value"), "an object", json);
     }
   }
 
-  private void expect(boolean condition, String path, String expected, JsonElement found) {
+  private void expect(boolean condition, Supplier<String> path, String expected, JsonElement found) {
     if (!condition) {
-      problems.add("%s must be %s, not %s".formatted(path, expected, excerpt(found.toString())));
+      problems.add("%s must be %s, not %s".formatted(path.get(), expected, excerpt(found.toString())));
     }
   }
 
@@ -108,43 +111,43 @@ final class JsonShape {
     return PlainText.sanitizeLine(text, MAX_EXCERPT_LENGTH);
   }
 
-  private void checkFields(JsonObject object, List<Field> fields, String path) {
-    String prefix = path.isEmpty() ? "" : path + ".";
+  private void checkFields(JsonObject object, List<Field> fields, Supplier<String> path) {
+    Supplier<String> prefix = () -> path.get().isEmpty() ? "" : path.get() + ".";
     Set<String> unknown = new LinkedHashSet<>(object.keySet());
     for (Field field : fields) {
       if (unknown.remove(field.name)) {
-        check(object.get(field.name), field.type, prefix + field.name);
+        check(object.get(field.name), field.type, () -> prefix.get() + field.name);
       } else if (!field.isOptional) {
-        problems.add(prefix + field.name + " is missing");
+        problems.add(prefix.get() + field.name + " is missing");
       }
     }
-    unknown.forEach(name -> problems.add("unknown field " + prefix + excerpt(name)));
+    unknown.forEach(name -> problems.add("unknown field " + prefix.get() + excerpt(name)));
   }
 
-  private void checkMap(JsonElement json, Type valueType, String path) {
+  private void checkMap(JsonElement json, Type valueType, Supplier<String> path) {
     expect(json.isJsonObject(), path, "an object", json);
     if (json instanceof JsonObject object) {
       for (String key : object.keySet()) {
-        String shownKey = PlainText.sanitizeLine(key, MAX_MAP_KEY_LENGTH);
-        check(object.get(key), valueType, path + "." + shownKey);
+        check(object.get(key), valueType, () -> path.get() + "." + PlainText.sanitizeLine(key, MAX_MAP_KEY_LENGTH));
       }
     }
   }
 
-  /** Messages identify an element by its name if it has one, and otherwise by its index. */
-  private void checkList(JsonElement json, Type elementType, String path) {
+  private void checkList(JsonElement json, Type elementType, Supplier<String> path) {
     if (!(json instanceof JsonArray array)) {
       expect(false, path, "a list", json);
       return;
     }
     for (int i = 0; i < array.size(); i++) {
-      JsonElement nameField = array.get(i) instanceof JsonObject object ? object.get("name") : null;
-      String name =
-          nameField != null && isString(nameField)
-              ? excerpt(nameField.getAsString())
-              : String.valueOf(i);
-      check(array.get(i), elementType, path + "[" + name + "]");
+      int index = i;
+      check(array.get(i), elementType, () -> path.get() + "[" + nameOf(array, index) + "]");
     }
+  }
+
+  /** Messages identify an element by its name if it has one, and otherwise by its index. */
+  private static String nameOf(JsonArray array, int index) {
+    JsonElement name = array.get(index) instanceof JsonObject object ? object.get("name") : null;
+    return name != null && isString(name) ? excerpt(name.getAsString()) : String.valueOf(index);
   }
 
   private static boolean isString(JsonElement json) {

@@ -21,6 +21,8 @@ public final class PlainText {
       Pattern.compile(
           "[\\xAD\\x{61C}\\x{200B}\\x{200E}\\x{200F}\\x{202A}-\\x{202C}\\x{2060}\\x{2066}-\\x{2069}\\x{FEFF}]");
 
+  private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+
   private PlainText() {}
 
   /** Replaces unprintable characters (newlines and tabs stay). Longer text is cut and gets "…". */
@@ -38,7 +40,7 @@ public final class PlainText {
 
   /** Like {@link #sanitize}, but also collapses all whitespace into single spaces. */
   public static String sanitizeLine(String text, int maxLength) {
-    return sanitize(text.strip().replaceAll("\\s+", " "), maxLength);
+    return sanitize(WHITESPACE.matcher(text.strip()).replaceAll(" "), maxLength);
   }
 
   /** Makes each line of a report a single printable one, and keeps its indentation. */

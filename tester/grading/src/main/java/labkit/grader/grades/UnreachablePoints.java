@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import labkit.UsageException;
 import labkit.engine.MemoryBudget;
 import labkit.events.Plurals;
 import labkit.grader.grades.Plan.LabPart;
@@ -14,7 +15,7 @@ import labkit.grader.grades.SubmissionResult.PartResult;
 
 /**
  * Finds the parts of a plan in which even a correct solution earns nothing, by scoring one that
- * never fails. These are warnings rather than errors, because an existing plan must keep working.
+ * never fails. 
  */
 public record UnreachablePoints(Plan plan, TestList testList) {
 
@@ -23,6 +24,13 @@ public record UnreachablePoints(Plan plan, TestList testList) {
 
   public List<String> warnings() {
     return problems().stream().map("warning: "::concat).toList();
+  }
+
+  /** Throws if grades from this plan would certainly be wrong. */
+  public void requireNoHopelessPart() {
+    if (!hopelessParts().isEmpty()) {
+      throw new UsageException(problems().getFirst());
+    }
   }
 
   public List<String> problems() {

@@ -1,6 +1,7 @@
 package labkit.grader.grades;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,10 +19,14 @@ class UnreachablePointsTest {
   @TempDir private Path folder;
 
   private List<String> warnings(String settings, String... parts) throws IOException {
+    return review(settings, parts).warnings();
+  }
+
+  private UnreachablePoints review(String settings, String... parts) throws IOException {
     String json = "{'name': 'p', %s 'parts': [%s]}".formatted(settings, String.join(",", parts));
     Path file = Files.writeString(folder.resolve("plan.json"), json.replace('\'', '"'));
     TestList tests = TestList.read(ProjectLayout.CURRENT);
-    return new UnreachablePoints(PlanFile.read(file, tests), tests).warnings();
+    return new UnreachablePoints(PlanFile.read(file, tests), tests);
   }
 
   private static String part(String... tests) {
@@ -62,6 +67,13 @@ class UnreachablePointsTest {
         .singleElement()
         .asString()
         .contains("ada can earn nothing in A");
+  }
+
+  @Test
+  void refusesOnlyAPlanThatIsCertainToCostPoints() throws IOException {
+    assertThatThrownBy(review("", part(FREE))::requireNoHopelessPart)
+        .hasMessageContaining("earns nothing in A");
+    review("'limits': {'heapMb': 64},", part(BASIC)).requireNoHopelessPart();
   }
 
   @Test
