@@ -239,8 +239,7 @@ class OtherVersionTest {
     assertRefused("merge /new", "ada was graded with version 1.7.0");
     assertRefused(
         "run --submissions /class --plan /plans/changes.json --out /new", "move that folder out");
-    grade("export csv /new");
-    assertThat(course.resolve("new/grades.csv")).content().contains("ada,NO_RESULT,,");
+    assertRefused("export csv /new", "move that folder out");
   }
 
   @Test

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "run",
     description = {
-      "Grades the submissions in a folder.",
+      "Grades a batch of submissions, or the work that has been collected.",
       "Writes the grades, a class report, and a feedback page for each student.",
       "You can interrupt grading at any time and rerun the same command to resume."
     },

@@ -30,7 +30,7 @@ class GraderCommandTest {
 
   private static final List<String> COMMANDS =
       List.of(
-          "plan check run merge replay reveal diff export decide gradebook calibrate slurm export-autograder"
+          "plan check collect run points merge replay reveal diff export decide gradebook calibrate slurm export-autograder"
               .split(" "));
 
   private static String output(String... arguments) throws Exception {

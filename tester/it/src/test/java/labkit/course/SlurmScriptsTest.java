@@ -216,9 +216,9 @@ class SlurmScriptsTest {
     }
     assertThat(runElement("GRADE_BASE=3")).as("a job without an array").endsWith("status 0");
     List<String> calls = Files.readAllLines(cluster.out().resolve("calls"));
-    assertThat(String.join("|", calls.subList(0, 14)))
+    assertThat(String.join("|", calls.subList(0, 12)))
         .isEqualTo(
-            "run|--submissions|%1$s/$submissions|--plan|%1$s/plan.json|--key|%1$s/plan.json.key|--out|%2$s|--isolation|box|--jobs|1|--only=ada"
+            "run|--plan|%1$s/plan.json|--key|%1$s/plan.json.key|--out|%2$s|--isolation|box|--jobs|1|--only=ada"
                 .formatted(folder, cluster.out()));
     assertThat(calls).contains("--only=o'neil $(touch x) \"", "--only=--plan");
     assertThat(folder.resolve("x")).doesNotExist();

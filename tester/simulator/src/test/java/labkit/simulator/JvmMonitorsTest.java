@@ -95,6 +95,35 @@ class JvmMonitorsTest {
     real.join();
   }
 
+  // The JVM can do that while it links the hook's code.
+  @Test
+  void letsAHookReenterTheMonitorThatIsBeingEntered() {
+    Inspection.LockListener reentering =
+        new Inspection.LockListener() {
+          @Override
+          public void onAcquired(Object lock, InspectedThread thread) {
+            if (lock instanceof PrintSamples) {
+              assertThat(lock.toString()).startsWith("line ");
+            }
+          }
+
+          @Override
+          public void onReleased(Object lock) {}
+        };
+    StringBuilder printed = new StringBuilder();
+
+    Outcome outcome =
+        Samples.outcome(
+            1,
+            () -> {
+              Inspection.setLockListener(reentering);
+              PrintSamples.print(printed::append);
+            });
+
+    assertThat(outcome.failure()).isNull();
+    assertThat(printed.toString().lines()).hasSize(LINES);
+  }
+
   private static void lockRepeatedly(Object monitor) {
     while (!Thread.currentThread().isInterrupted()) {
       synchronized (monitor) {

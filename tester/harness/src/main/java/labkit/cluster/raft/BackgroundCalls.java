@@ -70,6 +70,7 @@ final class BackgroundCalls {
             });
   }
 
+  @SuppressWarnings("NonAtomicVolatileUpdate") // only the script's thread writes it
   void stop() {
     generation++;
     triggers.clear();
