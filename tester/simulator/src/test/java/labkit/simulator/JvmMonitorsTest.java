@@ -121,7 +121,7 @@ class JvmMonitorsTest {
             });
 
     assertThat(outcome.failure()).isNull();
-    assertThat(printed.toString().lines()).hasSize(LINES);
+    assertThat(printed.toString().lines()).contains("line " + 2 * LINES);
   }
 
   private static void lockRepeatedly(Object monitor) {
