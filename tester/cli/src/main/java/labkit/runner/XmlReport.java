@@ -1,7 +1,5 @@
 package labkit.runner;
 
-import static java.util.stream.Collectors.joining;
-
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -12,14 +10,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import labkit.execution.Failure;
 import labkit.files.AtomicFile;
+import labkit.runner.JUnitSuite.Kind;
+import labkit.runner.JUnitSuite.Problem;
+import labkit.runner.JUnitSuite.TestCase;
 import labkit.runner.RunList.Run;
 import labkit.verdict.TaskResult;
 import org.apache.commons.io.function.Uncheck;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.SystemUtils;
-import org.apache.commons.text.StringEscapeUtils;
 
 /**
  * Writes the results as JUnit XML. The file is replaced atomically whenever a test starts or ends,
@@ -98,77 +99,45 @@ final class XmlReport {
   }
 
   private String toXml() {
-    return """
-    <?xml version="1.0" encoding="UTF-8"?>
-    <testsuite name="JUnit Jupiter" tests="%s" skipped="%s" failures="%s" errors="%s" time="%s" \
-    hostname="%s" timestamp="%s">
-    <properties>%s%s</properties>
-    %s</testsuite>\
-    """
-        .formatted(
-            results.size(),
-            count("skipped"),
-            count("failure"),
-            count("error"),
-            seconds(results.values().stream().mapToLong(TaskResult::nanos).sum()),
-            escape(hostName),
-            DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(startTime),
-            PROPERTIES.stream()
-                .map(it -> property(it, System.getProperty(it, "")))
-                .collect(joining()),
-            property("lab.seed", Long.toString(seed)),
-            results.entrySet().stream()
-                .map(it -> testCase(it.getKey(), it.getValue()))
-                .collect(joining()));
+    Map<String, String> properties = new HashMap<>(Map.of("lab.seed", Long.toString(seed)));
+    PROPERTIES.forEach(name -> properties.put(name, System.getProperty(name, "")));
+    List<TestCase> cases =
+        results.entrySet().stream().map(it -> testCase(it.getKey(), it.getValue())).toList();
+    String timestamp = DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(startTime);
+    return JUnitSuite.XML_DECLARATION
+        + new JUnitSuite(
+                "JUnit Jupiter",
+                cases.stream().mapToDouble(TestCase::seconds).sum(),
+                Map.of("hostname", hostName, "timestamp", timestamp),
+                properties,
+                cases)
+            .toXml();
   }
 
-  private static String property(String name, String value) {
-    return "<property name=\"%s\" value=\"%s\"/>".formatted(name, escape(value));
+  private TestCase testCase(String name, TaskResult result) {
+    return new TestCase(suite.testClass(), name + "()", result.nanos() / 1e9, problem(result));
   }
 
-  private long count(String element) {
-    return results.values().stream().filter(result -> element(result).equals(element)).count();
-  }
-
-  private static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.3f", nanos / 1e9);
-  }
-
-  private String testCase(String name, TaskResult result) {
-    return "<testcase name=\"%s()\" classname=\"%s\" time=\"%s\">%s</testcase>\n"
-        .formatted(
-            escape(name), escape(suite.testClass()), seconds(result.nanos()), problem(result));
-  }
-
-  private static String problem(TaskResult result) {
-    if (result.isFailure()) {
-      Failure failure = result.requireFailure();
-      return "<%1$s message=\"%2$s\" type=\"%3$s\">%4$s</%1$s>"
-          .formatted(
-              element(result),
-              escape(failure.summary()),
-              failure.kind().name().toLowerCase(Locale.ROOT),
-              escape(String.join("\n", failure.lines())));
-    }
-    String reason = result.whyUndecided().orElse(StringUtils.defaultString(result.skipReason()));
-    return result.kind() == TaskResult.Kind.PASSED
-        ? ""
-        : "<skipped message=\"%1$s\">%1$s</skipped>".formatted(escape(reason));
-  }
-
-  /** The JUnit XML element for a result; empty for a test that has passed. */
-  private static String element(TaskResult result) {
+  private static Optional<Problem> problem(TaskResult result) {
     return switch (result.kind()) {
-      case PASSED -> "";
-      case SKIPPED, UNDECIDED -> "skipped";
-      // PANIC is an uncaught exception, as opposed to a failed check.
-      case FAILED -> result.requireFailure().kind() == Failure.Kind.PANIC ? "error" : "failure";
-      case WORKER_EXITED -> "error";
+      case PASSED -> Optional.empty();
+      case SKIPPED, UNDECIDED -> {
+        String why = result.whyUndecided().orElse(StringUtils.defaultString(result.skipReason()));
+        yield Optional.of(new Problem(Kind.SKIPPED, "", why, why));
+      }
+      case FAILED, WORKER_EXITED -> Optional.of(failure(result));
     };
   }
 
-  /** Drops most control characters, because XML 1.0 cannot represent them even when escaped. */
-  private static String escape(String text) {
-    return StringEscapeUtils.escapeXml10(text);
+  private static Problem failure(TaskResult result) {
+    Failure failure = result.requireFailure();
+    // PANIC is an uncaught exception, as opposed to a failed check.
+    boolean isError =
+        result.kind() == TaskResult.Kind.WORKER_EXITED || failure.kind() == Failure.Kind.PANIC;
+    return new Problem(
+        isError ? Kind.ERROR : Kind.FAILURE,
+        failure.kind().name().toLowerCase(Locale.ROOT),
+        failure.summary(),
+        String.join("\n", failure.lines()));
   }
 }

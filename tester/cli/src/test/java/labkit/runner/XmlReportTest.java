@@ -11,6 +11,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.transform.dom.DOMSource;
 import javax.xml.validation.SchemaFactory;
+import javax.xml.xpath.XPathFactory;
 import labkit.execution.Failure;
 import labkit.execution.TestMethod;
 import labkit.verdict.TaskResult;
@@ -46,9 +47,7 @@ class XmlReportTest {
   void recordsTheSeed() throws Exception {
     begin("TestBasic4A");
 
-    Element last = (Element) report().getElementsByTagName("properties").item(0).getLastChild();
-    assertThat(last.getAttribute("name")).isEqualTo("lab.seed");
-    assertThat(last.getAttribute("value")).isEqualTo("42");
+    assertThat(XPathFactory.newInstance().newXPath().evaluate("//property[@name='lab.seed']/@value", report())).isEqualTo("42");
   }
 
   @Test

@@ -218,8 +218,8 @@ class ExportsTest {
   void unfinishedResultsAreNeverExportedAsPassed() {
     assertThat(JUnitXml.format(result("refused"), NONE))
         .contains("errors=\"1\"")
-        .contains("<error type=\"REFUSED\"");
-    assertThat(JUnitXml.format(result("review"), NONE)).contains("<error type=\"REVIEW\"");
+        .contains("<error ", " type=\"REFUSED\">");
+    assertThat(JUnitXml.format(result("review"), NONE)).contains("<error ", " type=\"REVIEW\">");
     TestResult half = new TestResult("TestX", "3A", 40, 100, 0.3, 0.5, 0, 0, 1, List.of());
     assertThat(JUnitXml.format(Samples.result("ada", half), NONE))
         .contains("errors=\"1\"")
