@@ -135,6 +135,7 @@ record AssignmentPlan(Assignment assignment, TestList testList) {
 
   /** Call it with the folder's lock. */
   void updateCopy(Plan plan) throws IOException {
+    new PlanHistory(assignment).follow(plan);
     Optional<Plan> copy = PlanFile.tryRead(copyFile(), testList);
     if (copy.isPresent() && !copy.get().equals(plan)) {
       System.err.println("the grades now follow these changes to " + assignment.planFile() + ":");

@@ -17,6 +17,7 @@ import labkit.Lab;
 import labkit.command.ShellWord;
 import labkit.course.git.Collector;
 import labkit.course.git.Collector.Limits;
+import labkit.course.git.CommitChoice;
 import labkit.course.git.Deadlines;
 import labkit.course.git.RepositoryRoster;
 import labkit.course.git.RepositoryRoster.Student;
@@ -32,6 +33,7 @@ import labkit.grader.grades.Entries.Outcome;
 import labkit.grader.grades.GradedCommit;
 import labkit.grader.grades.GradedCommit.Basis;
 import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.Plan;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.SubmissionResult;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +91,9 @@ final class CollectCommand extends GraderCommand.Subcommand {
       description = "The results folder; default: marks, beside the plan.")
   private @Nullable Path out;
 
+  @Option(names = "--replace", description = GraderCommand.HELP_GO_BACK)
+  private boolean mayGoBack;
+
   private boolean needsAttention;
 
   @Override
@@ -114,7 +119,7 @@ final class CollectCommand extends GraderCommand.Subcommand {
                 ids.stream().collect(Collectors.toMap(id -> id, id -> new Owner(id, ""))),
                 ids,
                 /* writesReports= */ true);
-            collector.enter(roster, due, this::report);
+            collector.enter(roster, due, mayGoBack, this::report);
             return true;
           });
       System.out.printf(
@@ -131,6 +136,8 @@ final class CollectCommand extends GraderCommand.Subcommand {
               key,
               project(),
               OpenAssignment::showNewFacts);
+      listSharedRepositories(roster);
+      listExtensions(results, settings.plan(), ids);
       summarize(all, Set.copyOf(ids), failures);
     } finally {
       FileTree.delete(scratch);
@@ -146,6 +153,28 @@ final class CollectCommand extends GraderCommand.Subcommand {
     needsAttention |= outcome.wasRefused();
     if (!outcome.message().isEmpty()) {
       System.out.println(id + ": " + outcome.message());
+    }
+  }
+
+  /** That is right for a group, but it may also be a slip. */
+  private static void listSharedRepositories(RepositoryRoster roster) {
+    Map<String, List<String>> idsByUrl = new TreeMap<>();
+    for (Student student : roster.students()) {
+      idsByUrl.computeIfAbsent(student.url(), _ -> new ArrayList<>()).add(student.id());
+    }
+    idsByUrl.forEach((url, ids) -> {
+      if (!url.isEmpty() && ids.size() > 1) {
+        System.out.println("have the same repository: " + ClassImport.abbreviate(ids));
+      }
+    });
+  }
+
+  private static void listExtensions(ResultsFolder results, Plan plan, List<String> ids)
+      throws IOException {
+    for (String id : ids) {
+      new CommitChoice(results.submissionFolder(id), plan)
+          .describeExtension()
+          .ifPresent(text -> System.out.println(id + ": " + text));
     }
   }
 

@@ -98,6 +98,11 @@ final class DecideCommand extends GraderCommand.Subcommand {
     if (isRemoval) {
       return Optional.empty();
     }
+    if (!result.missingPoints().isEmpty()) {
+      throw new UsageException(
+          "%s: %s, and a decision sets the total; run build/grade points first"
+              .formatted(id, result.missingPoints().getFirst()));
+    }
     if (!points.matches("\\d*\\.?\\d+") || Double.parseDouble(points) > result.maxPoints()) {
       throw new UsageException(
           "POINTS must be a number such as 0.5, from 0 to %s, not %s"

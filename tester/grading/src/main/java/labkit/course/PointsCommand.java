@@ -1,9 +1,7 @@
 package labkit.course;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import labkit.UsageException;
@@ -52,6 +50,9 @@ final class PointsCommand extends GraderCommand.Subcommand {
   @Option(names = "--id-column", paramLabel = "HEADING", description = GraderCommand.HELP_ID_COLUMN)
   private @Nullable String idColumn;
 
+  @Option(names = "--replace", description = GraderCommand.HELP_GO_BACK)
+  private boolean mayGoBack;
+
   @Override
   public Integer call() throws IOException {
     return OpenAssignment.call(out, project(), this::enter);
@@ -65,7 +66,7 @@ final class PointsCommand extends GraderCommand.Subcommand {
           "%s has no part that is graded by hand; add one, as in \"byHand\": {\"Design\": 10}"
               .formatted(open.assignment().planFile()));
     }
-    Instant saved = Files.exists(file) ? Files.getLastModifiedTime(file).toInstant() : Instant.MIN;
+    
     PointsSheet sheet = new PointsSheet(file, idColumn, grades.current(), plan);
     new EditGuard(open.results()).checkReportsAnd(sheet.entries().keySet());
     sheet.problems().forEach(System.out::println);
@@ -73,7 +74,7 @@ final class PointsCommand extends GraderCommand.Subcommand {
     for (Map.Entry<String, Map<String, String>> row : sheet.entries().entrySet()) {
       Entries entries = new Entries(open.results().submissionFolder(row.getKey()), plan);
       for (Map.Entry<String, String> entry : row.getValue().entrySet()) {
-        Outcome outcome = entries.enter(entry.getKey(), entry.getValue(), saved);
+        Outcome outcome = entries.enter(entry.getKey(), entry.getValue(), mayGoBack);
         isComplete &= !outcome.wasRefused();
         if (!outcome.message().isEmpty()) {
           open.results().announce(row.getKey() + ": " + outcome.message());

@@ -121,12 +121,12 @@ class GradebookColumnsTest {
         "Student,ID,SIS Login ID,? (7)\nPoints Possible,,,50\nAda,1,ada,"
       })
   void choosesOnlyAColumnThatIsNamedAfterThePlan(String download) throws IOException {
-    for (String title : List.of("Lab 3", "Lab 40", "Lab 4B", "Lab 4 design")) {
+    for (String title : List.of("Lab 3", "Lab 40", "Lab 4B", "Lab 4 design", "Lab 4: Quiz")) {
       assertThatThrownBy(() -> export(download.replace("?", title), null, null))
           .hasMessageContaining("--column");
     }
     assertThat(course.graded).doesNotExist();
-    for (String title : List.of("Lab 4", "LAB4: Key/value service")) {
+    for (String title : List.of("Lab 4", "LAB4")) {
       export(download.replace("?", title), null, null);
       assertThat(course.graded).content().endsWith("ada,40\n");
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import labkit.UsageException;
 import labkit.course.gradebook.GradebookFindings;
 import labkit.course.gradebook.GradebookFindings.Kind;
+import labkit.course.gradebook.GradebookOptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +87,21 @@ class GradebookRoundTripTest {
     course.grade(Map.of("bob_102_9004_lab4.zip", 80));
     assertThat(export("50", "70").isComplete()).isTrue();
     assertThat(grades()).isEqualTo(Map.of("102", "80"));
+  }
+
+  @Test
+  void refusesAnotherColumnOnceTheGradesAreInOne() {
+    String download =
+        """
+        Student,ID,SIS Login ID,Section,Lab 4 (7),Lab 5 (8)
+        Points Possible,,,,100,100
+        Ada,101,ada,A,50.00,
+        """;
+    assertThatThrownBy(() -> {
+          Files.writeString(course.input, download);
+          course.exportInput(new GradebookOptions("Lab 5", null, null));
+        })
+        .hasMessageContaining("this assignment's grades are in \"Lab 4 (7)\"");
   }
 
   private void resubmit() throws IOException {

@@ -1,6 +1,7 @@
 package labkit.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,21 @@ class OtherLabsTest {
         .asString()
         .contains("ada.zip");
     assertThat(gradebook.points()).containsEntry("ada", FIRST);
+  }
+
+  @Test
+  void theStarterCodeReplacesNoWorkInItsOwnBatch() throws IOException {
+    Map<String, byte[]> starter =
+        Map.of(
+            "raft/Raft.java",
+            Files.readAllBytes(ProjectLayout.CURRENT.skeletons().resolve("raft/Raft.java")));
+    Path batch = folder.resolve("class");
+    TestArchives.put(batch, "ada_1_101_lab.zip", TestArchives.zip(project("", "raft", FIRST), _ -> 1));
+    TestArchives.put(batch, "ada_1_102_lab-1.zip", TestArchives.zip(starter, _ -> 2));
+
+    gradebook.grade(batch);
+
+    assertThat(gradebook.points()).containsOnly(entry("ada_1", Gradebook.IN_REVIEW));
   }
 
   @Test

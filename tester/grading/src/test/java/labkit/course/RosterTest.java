@@ -82,6 +82,25 @@ class RosterTest {
     assertThat(gradebook.points()).containsOnly(entry(row, 1));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "section1/alex.zip, section2/alex.zip",
+    "cs_4410_1001_lab4.zip, cs_4410_1002_lab4.zip",
+  })
+  void uploadsThatMayBeFromTwoStudentsNeedReview(String first, String second) throws IOException {
+    Path batch = folder.resolve("class");
+    int time = 0;
+    for (String name : List.of(first, second)) {
+      int later = ++time;
+      Map<String, byte[]> files = Map.of("raft/Raft.java", Gradebook.solutionWorth(later));
+      TestArchives.put(batch, name, TestArchives.zip(files, _ -> later));
+    }
+
+    gradebook.grade(batch);
+
+    assertThat(gradebook.points().values()).containsExactly(Gradebook.IN_REVIEW);
+  }
+
   /** Gradescope numbers submissions, not students. */
   @Test
   void aGradescopeResubmissionKeepsItsRow() throws IOException {

@@ -100,6 +100,25 @@ class CollectCommandTest extends GradingTestBase {
   }
 
   @Test
+  void anExtensionNeverShortensTheTime() throws Exception {
+    commit("ada", CORRECT, 10);
+
+    assertThat(collect("ID,Repository,Extension|ada,ada,2020-01-09T23:59Z").out())
+        .contains("ada: the extension has no effect");
+    assertThat(pointsOf("ada")).isEqualTo(10);
+  }
+
+  @Test
+  void anOutdatedRosterUndoesNoExtension() throws Exception {
+    commit("ada", CORRECT, 11);
+    collect("ID,Repository,Extension|ada,ada,none");
+    collect("ID,Repository,Extension|ada,ada,2020-01-12T23:59Z");
+
+    assertThat(collect("ID,Repository,Extension|ada,ada,none").status()).isOne();
+    assertThat(pointsOf("ada")).isEqualTo(10);
+  }
+
+  @Test
   void aBackdatedCommitIsFlaggedAndCountsOnlyIfStaffChooseIt() throws Exception {
     collect("ID,Repository|ada,ada");
     String backdated = commit("ada", CORRECT, 10);
@@ -189,7 +208,7 @@ class CollectCommandTest extends GradingTestBase {
       Limits limits = new Limits(Duration.ofSeconds(1), Duration.ofSeconds(1));
       Collector collector =
           new Collector(new ResultsFolder(out), plan, Set.of("raft"), folder, limits);
-      collector.enter(roster, deadline, (_, _) -> {});
+      collector.enter(roster, deadline, /* mayGoBack= */ false, (_, _) -> {});
 
       assertThat(collector.collect(roster))
           .containsExactly(Map.entry("bob", "git did not finish in 1 s"));

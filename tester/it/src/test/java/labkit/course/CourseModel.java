@@ -91,11 +91,20 @@ final class CourseModel {
     return standing(student(id).decisions).stream().anyMatch(act -> act.points >= 0);
   }
 
-  void checkOff(String id, int points) {
+  /** Returns whether the points are accepted. */
+  boolean checkOff(String id, int points, boolean replaces) {
     Set<Act> acts = student(id).checkOffs;
-    if (!pointsOf(acts).equals(List.of(points))) {
-      acts.add(new Act(points, "", acts));
+    if (pointsOf(acts).equals(List.of(points))) {
+      return true;
     }
+    if (!replaces && acts.stream().anyMatch(act -> act.points == points)) {
+      return false;
+    }
+    return acts.add(new Act(points, "", acts));
+  }
+
+  boolean lacksPoints(String id, Rules rules) {
+    return rules.hasCheckOff && pointsOf(student(id).checkOffs).size() != 1;
   }
 
   void copyFrom(CourseModel other) {
@@ -133,8 +142,7 @@ final class CourseModel {
   private List<Grade> finishedGrades(String id, Rules rules) {
     Student student = student(id);
     if (!hasDecision(id)) {
-      boolean lacksPoints = rules.hasCheckOff && pointsOf(student.checkOffs).size() != 1;
-      return List.of(lacksPoints ? Grade.REVIEW : new Grade("GRADED", earned(id, rules)));
+      return List.of(lacksPoints(id, rules) ? Grade.REVIEW : new Grade("GRADED", earned(id, rules)));
     }
     boolean disagree = pointsOf(student.decisions).size() > 1;
     return standing(student.decisions).stream()

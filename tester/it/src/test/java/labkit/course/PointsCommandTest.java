@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import labkit.course.GradeCommand.Output;
 import labkit.grader.grades.Entries;
@@ -65,13 +64,24 @@ class PointsCommandTest extends StoredResultsTestBase {
   }
 
   @Test
-  void anOlderFileUndoesNoCorrection() throws Exception {
-    enter("ID,Design,Check-off\nada,9,2\n");
-    Path old = Files.writeString(folder.resolve("old.csv"), "ID,Design\nada,7\n");
-    Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+  void anOutdatedFileUndoesNoCorrection() throws Exception {
+    enter("ID,Design,Check-off\nada,7,1\n");
+    enter("ID,Design\nada,9\n");
 
-    assertThat(grade("points", out.toString(), old.toString()).status()).isOne();
+    assertThat(enter("ID,Design,Check-off\nada,7,2\n").status()).isOne();
     assertThat(result("ada").points()).hasValue(15);
+
+    grade("points", out.toString(), folder.resolve("points.csv").toString(), "--replace");
+    assertThat(result("ada").points()).hasValue(13);
+  }
+
+  @Test
+  void aDecisionCannotHideMissingPoints() throws Exception {
+    enter("ID,Design\nada,7\n");
+
+    assertThat(grade("decide", out.toString(), "ada", "9", "Appeal.").combined())
+        .contains("Check-off has not been graded yet")
+        .endsWith("status 2");
   }
 
   @Test

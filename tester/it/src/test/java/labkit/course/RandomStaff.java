@@ -243,9 +243,12 @@ final class RandomStaff {
           points < 0
               ? command("decide", desk.out.toString(), id, "--remove")
               : command("decide", desk.out.toString(), id, "" + points, "Reviewed.");
-      assertThat(output.status()).as(output.combined()).isZero();
-      desk.model.decide(id, points, rules);
-      checkTables(desk);
+      boolean isRefused = points >= 0 && desk.model.lacksPoints(id, rules);
+      assertThat(output.status()).as(output.combined()).isEqualTo(isRefused ? 2 : 0);
+      if (!isRefused) {
+        desk.model.decide(id, points, rules);
+        checkTables(desk);
+      }
     }
   }
 
@@ -258,9 +261,14 @@ final class RandomStaff {
     Path file =
         Files.writeString(folder.resolve("points.csv"), "ID,Demo\n%s,%d\n".formatted(id, points));
     history.add("check-off %s %d".formatted(id, points));
-    Output output = command("points", desk.out.toString(), file.toString());
-    assertThat(output.status()).as(output.combined()).isZero();
-    desk.model.checkOff(id, points);
+    boolean replaces = random.nextBoolean();
+    Output output =
+        replaces
+            ? command("points", desk.out.toString(), file.toString(), "--replace")
+            : command("points", desk.out.toString(), file.toString());
+    assertThat(output.status())
+        .as(output.combined())
+        .isEqualTo(desk.model.checkOff(id, points, replaces) ? 0 : 1);
     checkTables(desk);
   }
 

@@ -71,6 +71,28 @@ class SharedResultsTest extends GradingTestBase {
   }
 
   @Test
+  void aColleaguesEditToThePlanIsNotUndone() throws Exception {
+    gradeResubmission();
+    edit(other.resolve("plan.json"), "\"seeds\"", "\"allowed\": {\"bob\": []}, \"seeds\"");
+    grade("merge", other.resolve("marks").toString());
+    copy(other.resolve("marks"), out);
+    String[] merge = {"merge", folder.resolve("plan.json").toString()};
+
+    assertThat(grade(merge).combined()).contains("plan.json.theirs").endsWith("status 2");
+    assertThat(grade(merge).status()).isEqualTo(2);
+
+    Files.move(
+        folder.resolve("plan.json.theirs"),
+        folder.resolve("plan.json"),
+        StandardCopyOption.REPLACE_EXISTING);
+    assertThat(grade(merge).status()).isZero();
+    assertThat(out.resolve("plan.json")).content().contains("allowed");
+
+    edit(folder.resolve("plan.json"), "bob", "ada");
+    assertThat(grade(merge).status()).isZero();
+  }
+
+  @Test
   void olderResultsUndoNothing() throws Exception {
     gradeResubmission();
     copy(out, other.resolve("marks"));

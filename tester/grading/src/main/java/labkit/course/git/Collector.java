@@ -3,7 +3,6 @@ package labkit.course.git;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,17 +48,17 @@ public record Collector(
    * @param onOutcome gets a student's ID, and what became of one of their values
    */
   public void enter(
-      RepositoryRoster roster, ZonedDateTime deadline, BiConsumer<String, Outcome> onOutcome)
+      RepositoryRoster roster, ZonedDateTime deadline, boolean mayGoBack, BiConsumer<String, Outcome> onOutcome)
       throws IOException {
     for (Student student : roster.students()) {
       Entries entries = new Entries(results.submissionFolder(student.id()), plan);
       for (Map.Entry<String, String> entry : student.entries().entrySet()) {
         onOutcome.accept(
-            student.id(), entries.enter(entry.getKey(), entry.getValue(), roster.saved()));
+            student.id(), entries.enter(entry.getKey(), entry.getValue(), mayGoBack));
       }
       onOutcome.accept(
           student.id(),
-          entries.enter(CommitChoice.DEADLINE, Deadlines.format(deadline), Instant.MAX));
+          entries.enter(CommitChoice.DEADLINE, Deadlines.format(deadline), /* mayGoBack= */ true));
     }
   }
 

@@ -84,9 +84,23 @@ public final class CommitChoice {
     return StringUtils.left(id, SHORT_ID_LENGTH);
   }
 
+  private Optional<ZonedDateTime> extension() {
+    return Optional.of(entries.value(EXTENSION)).filter(it -> !it.isEmpty()).map(Deadlines::read);
+  }
+
+  /** An extension never shortens the time, as one from an earlier assignment's roster would. */
   private ZonedDateTime deadline() {
-    return Deadlines.read(
-        StringUtils.defaultIfEmpty(entries.value(EXTENSION), entries.value(DEADLINE)));
+    ZonedDateTime general = Deadlines.read(entries.value(DEADLINE));
+    return extension().filter(general::isBefore).orElse(general);
+  }
+
+  public Optional<String> describeExtension() {
+    return extension()
+        .map(end ->
+            (end.isEqual(deadline())
+                    ? "has an extension until %s"
+                    : "the extension has no effect, because it ends before the deadline, at %s")
+                .formatted(Deadlines.format(end)));
   }
 
   /** The deadline includes its whole second, because commits are dated in seconds. */
@@ -166,7 +180,14 @@ public final class CommitChoice {
           "; commit %s is dated before the deadline, but was pushed after it"
               .formatted(shorten(backdated.get().id())));
     }
-    return chosen(snapshot, isLate(first.end()) ? Basis.DATE_ONLY : Basis.SEEN_IN_TIME, "");
+    String remark =
+        sightings
+            .getLast()
+            .tip()
+            .filter(newest -> !newest.equals(commit) && isLate(newest.date()))
+            .map(newest -> "; commit %s came after the deadline".formatted(shorten(newest.id())))
+            .orElse("");
+    return chosen(snapshot, isLate(first.end()) ? Basis.DATE_ONLY : Basis.SEEN_IN_TIME, remark);
   }
 
   private Choice chosen(Snapshot snapshot, Basis basis, String remark) {

@@ -1,9 +1,7 @@
 package labkit.course.git;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,12 +19,8 @@ import labkit.course.uploads.SubmissionNames;
 import labkit.grader.grades.Entries;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The instructor's list of students and their repositories.
- *
- * @param saved when its file was last saved
- */
-public record RepositoryRoster(Path file, Instant saved, List<Student> students) {
+/** The instructor's list of students and their repositories. */
+public record RepositoryRoster(Path file, List<Student> students) {
 
   private static final Predicate<String> IS_ID = heading("id|username");
   private static final Predicate<String> IS_URL =
@@ -81,7 +75,7 @@ public record RepositoryRoster(Path file, Instant saved, List<Student> students)
       }
       students.add(student);
     }
-    return new RepositoryRoster(file, Files.getLastModifiedTime(file).toInstant(), students);
+    return new RepositoryRoster(file, students);
   }
 
   private static Student readRow(Sheet sheet, Row row, int urlColumn, ZonedDateTime deadline) {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.commons.lang3.StringUtils;
 
 /**
  * A roster's heading, split into the assignment's title and what it says about the grades.
@@ -82,9 +81,9 @@ record ColumnHeading(String title, String scale, boolean isFromLms) {
     return simplify(title).equals(simplify(wanted));
   }
 
-  /** Whether a title is an assignment's name, such as lab4, apart from a subtitle after a colon. */
+  /** A longer title, such as "Lab 4: Quiz", may be another assignment's. */
   static boolean isNamedAfter(String title, String assignment) {
-    return simplify(StringUtils.substringBefore(title, ':')).equals(simplify(assignment));
+    return simplify(title).equals(simplify(assignment));
   }
 
   boolean statesPoints() {

@@ -50,6 +50,7 @@ public final class GradebookExport {
       Pattern.compile("/[^/\\s<>]++(?=/classes/(own|given))");
 
   private static final int MAX_LISTED_IDS = 5;
+  private static final Set<String> CANVAS_TEST_STUDENT = Set.of("Student, Test", "Test Student");
 
   /** A grade that this command wrote may exceed the plan's total by this much. */
   private static final double ROUNDING = 0.005;
@@ -97,8 +98,10 @@ public final class GradebookExport {
     Layout layout = Layout.of(sheet, submissions, plan.name(), options);
     // These pages go to students, so they contain no secret seed, even after reveal.
     var pages = ClassReport.feedback(all, testList, ReplaysFile::withoutRevealed);
-    GradebookExport export = new GradebookExport(layout, new SentGrades(resultsFolder), pages);
+    SentGrades sent = new SentGrades(resultsFolder, sheet.heading(layout.gradeColumn.index()));
+    GradebookExport export = new GradebookExport(layout, sent, pages);
     Map<Row, List<StoredSubmission>> byStudent = export.match(submissions);
+    export.requireSameColumn();
     export.requireFresh(file);
     for (Row student : layout.students) {
       export.addStudent(student, byStudent.getOrDefault(student, List.of()));
@@ -107,6 +110,23 @@ public final class GradebookExport {
     export.listEdits(all, testList);
     export.save(new OutputFiles(resultsFolder, file));
     return export.findings;
+  }
+
+  /** If another column has this assignment's grades, the chosen one is another assignment's. */
+  private void requireSameColumn() {
+    Sheet sheet = layout.sheet;
+    for (int other : sheet.columns(sent.otherColumns()::contains)) {
+      String heading = sheet.heading(other);
+      if (layout.students.stream()
+          .anyMatch(student ->
+              GradeColumn.parse(student.get(other))
+                  .filter(grade -> sent.hasSent(heading, key(student), grade))
+                  .isPresent())) {
+        throw sheet.error(
+            "this assignment's grades are in %s; choose that with --column, or clear it if it is the wrong one"
+                .formatted(Sheet.quote(heading)));
+      }
+    }
   }
 
   /** An older download shows neither the imported grades nor what people have made of them. */
@@ -146,7 +166,9 @@ public final class GradebookExport {
 
   private void addStudent(Row student, List<StoredSubmission> submissions) throws IOException {
     if (submissions.isEmpty()) {
-      findings.add(Kind.NO_SUBMISSION, describe(student));
+      if (!CANVAS_TEST_STUDENT.contains(layout.names.of(student))) {
+        findings.add(Kind.NO_SUBMISSION, describe(student));
+      }
     } else if (submissions.size() > 1) {
       String ids = submissions.stream().map(StoredSubmission::id).collect(Collectors.joining(", "));
       leaveOut(student, "has several submissions (%s); enter the grade yourself".formatted(ids));
@@ -204,10 +226,14 @@ public final class GradebookExport {
       leaveOut(
           student, "earned %s, but the LMS does not allow this grade to change".formatted(after));
     } else if (!before.isEmpty() && !isOurs) {
+      String origin =
+          existing.filter(it -> sent.hasGiven(key(student), it)).isPresent()
+              ? "an earlier grade, so someone has changed it back or the last file was not imported"
+              : "which the grader did not write";
       leaveOut(
           student,
-          "earned %s, but the cell says %s, which the grader did not write last; clear it to have it filled in"
-              .formatted(after, Sheet.quote(cell)));
+          "earned %s, but the cell says %s, %s; clear it to have it filled in"
+              .formatted(after, Sheet.quote(cell), origin));
     } else {
       student.set(column.index(), after);
       graded.add(student);
@@ -225,8 +251,11 @@ public final class GradebookExport {
     if (name.isPresent()) {
       feedback.putIfAbsent(name.get(), FeedbackZip.pack(name.get(), page));
     } else {
-      manualFeedback.put(layout.manualFeedbackName(student), page.getBytes(StandardCharsets.UTF_8));
-      findings.add(Kind.MANUAL_FEEDBACK, describe(student));
+      String folder = submission.isFromGit() ? submission.id() + "/" : "";
+      manualFeedback.put(folder + layout.manualFeedbackName(student), page.getBytes(StandardCharsets.UTF_8));
+      if (!submission.isFromGit()) { // then that is expected, for the whole class
+        findings.add(Kind.MANUAL_FEEDBACK, describe(student));
+      }
     }
   }
 

@@ -42,7 +42,8 @@ record StoredSubmission(
     boolean followsPlan,
     Optional<LmsFileName> upload,
     List<Author> authors,
-    List<String> doubts) {
+    List<String> doubts,
+    boolean isFromGit) {
 
   /**
    * One student.
@@ -77,14 +78,14 @@ record StoredSubmission(
           each.getValue()
               .filter(
                   result -> all.isComputed() || files.equals(Optional.of(result.submissionHash())));
-      submissions.add(
-          new StoredSubmission(
+      Optional<AboutFile> about = AboutFile.read(folder);
+      submissions.add(new StoredSubmission(
               id,
               current,
               current.isPresent() && (all.isComputed() || current.get().follows(plan, folder)),
               numberedUpload(folder, owner),
               authors(folder, owner),
-              AboutFile.read(folder).map(StoredSubmission::doubtsIn).orElse(List.of())));
+              about.map(StoredSubmission::doubtsIn).orElse(List.of()), about.map(AboutFile::commit).isPresent()));
     }
     return submissions;
   }

@@ -78,6 +78,12 @@ final class DeliveredUploads {
 
   private Submission submissionOf(SubmissionReader reader, List<Arrival> arrivals) {
     Submission submission = reader.submission();
+    if (submission.notes().contains(Submission.STARTER_CODE_NOTE)
+        && arrivals.stream().map(Arrival::contents).anyMatch(filter::hasOwnCode)
+        && arrivals.size() > 1) {
+      return submission.forReview(
+          "the newest upload has only the starter code, but another has more; keep only the one that counts");
+    }
     List<Arrival> doubtful = filter.doubtful(arrivals);
     if (doubtful.isEmpty() || submission.needsReview()) {
       return submission;

@@ -118,7 +118,7 @@ final class LabFilter {
     return graded.stream().anyMatch(part -> part.name().equals(name));
   }
 
-  private boolean hasOwnCode(UploadContents upload) {
+  boolean hasOwnCode(UploadContents upload) {
     return hasWork(upload.sources().stream(), ownPackages);
   }
 

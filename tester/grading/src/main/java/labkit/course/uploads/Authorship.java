@@ -60,10 +60,7 @@ final class Authorship {
     for (Arrival upload : uploads) {
       String name = FileNames.lastPart(upload.contents().name());
       String person =
-          CanvasFileName.parse(name)
-              .filter(_ -> upload.contents().timing().lms() == Lms.CANVAS)
-              // Only Canvas itself adds LATE, or puts a prefix on the name of a Java file.
-              .filter(parsed -> !parsed.isLate() && !parsed.file().endsWith(".java"))
+          canvasName(upload)
               .map(parsed ->
                   COPY_NUMBER.matcher(ArchiveFormat.withoutSuffix(parsed.file())).replaceFirst(""))
               .map(NameHints::personalPart)
@@ -78,6 +75,51 @@ final class Authorship {
         .map(holders ->
             "%s are named like one student's uploads to Canvas, but may be several students'; rename each after its author, or keep only the version that counts"
                 .formatted(Ledger.list(List.copyOf(holders.values()))));
+  }
+
+  /**
+   * Two uploads with one name are from namesakes if they are in different sections. Nor can they be
+   * one student's in the same download from Canvas, which would have numbered the second.
+   */
+  static Optional<String> doubtAboutNamesakes(List<Arrival> uploads) {
+    for (Arrival one : uploads) {
+      for (Arrival other : uploads) {
+        if (areInDifferentSections(one, other) || haveOneCanvasName(one, other)) {
+          return Optional.of(
+              "%s and %s may be different students'; rename each after its author, or keep only the version that counts"
+                  .formatted(one.contents().name(), other.contents().name()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean areInDifferentSections(Arrival one, Arrival other) {
+    return Stream.of(one, other).flatMap(it -> sectionOf(it).stream()).distinct().count() > 1;
+  }
+
+  private static Optional<String> sectionOf(Arrival upload) {
+    return Optional.of(upload.contents())
+        .filter(contents -> contents.timing().lms() == Lms.NONE)
+        .map(contents -> StringUtils.substringBefore(contents.name(), '/'))
+        .filter(NameHints::isSection);
+  }
+
+  private static boolean haveOneCanvasName(Arrival one, Arrival other) {
+    Optional<LmsFileName> first = canvasName(one);
+    Optional<LmsFileName> second = canvasName(other);
+    return one.batch().equals(other.batch())
+        && first.isPresent()
+        && second.isPresent()
+        && first.get().file().equals(second.get().file())
+        && !first.equals(second);
+  }
+
+  /** Empty if only Canvas itself can have made the name, by adding LATE or renaming a Java file. */
+  private static Optional<LmsFileName> canvasName(Arrival upload) {
+    return CanvasFileName.parse(FileNames.lastPart(upload.contents().name()))
+        .filter(_ -> upload.contents().timing().lms() == Lms.CANVAS)
+        .filter(parsed -> !parsed.isLate() && !parsed.file().endsWith(".java"));
   }
 
   private static List<String> lmsIds(UploadContents upload) {

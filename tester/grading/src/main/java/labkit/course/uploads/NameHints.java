@@ -76,6 +76,11 @@ public final class NameHints {
             .allMatch(BATCH_WORD.asMatchPredicate().or(FILLER_WORD.asMatchPredicate()));
   }
 
+  /** Unlike the other kinds of batch, two sections have different students. */
+  static boolean isSection(String name) {
+    return isOnlyBatch(name) && words(name).contains("section");
+  }
+
   public static boolean isGroup(String name) {
     return words(name).stream().anyMatch(GROUP_WORD.asMatchPredicate());
   }

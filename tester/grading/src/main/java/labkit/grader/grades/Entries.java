@@ -38,7 +38,11 @@ public final class Entries {
   }
 
   private List<Fact<Entry>> of(String field) {
-    return standing.stream()
+    return select(standing, field);
+  }
+
+  private List<Fact<Entry>> select(List<Fact<Entry>> entries, String field) {
+    return entries.stream()
         .filter(it -> it.content().assignment.equals(assignment))
         .filter(it -> it.content().field.equals(field))
         .toList();
@@ -81,21 +85,23 @@ public final class Entries {
   public record Outcome(boolean wasRefused, String message) {}
 
   /**
-   * Gives a field a value, unless someone has entered another since. Call it with the folder's
-   * lock.
+   * Gives a field a value. One that the field has had before may come from a spreadsheet that is
+   * out of date, and would undo a colleague's change. Call it with the folder's lock.
    *
-   * @param saved when the file with this value was saved
+   * @param mayGoBack whether to accept such a value
    */
-  public Outcome enter(String field, String value, Instant saved) throws IOException {
+  public Outcome enter(String field, String value, boolean mayGoBack) throws IOException {
     List<String> earlier = values(field);
-    if (earlier.equals(List.of(value)) || (earlier.isEmpty() && value.isEmpty())) {
+    if (earlier.equals(List.of(value))) {
       return new Outcome(/* wasRefused= */ false, "");
     }
-    if (time(field).filter(saved::isBefore).isPresent()) {
+    if (!mayGoBack
+        && select(facts.read(KIND, Entry.class), field).stream()
+            .anyMatch(fact -> fact.content().value.equals(value))) {
       return new Outcome(
           /* wasRefused= */ true,
-          "kept %s as the %s, because the file is older; to change that, save the file again"
-              .formatted(describe(earlier), field));
+          "kept %s as the %s, because the file has an earlier value, %s; update the file, or add --replace"
+              .formatted(describe(earlier), field, describe(List.of(value))));
     }
     facts.add(
         KIND, new Entry(assignment, field, value, of(field).stream().map(Fact::name).toList()));

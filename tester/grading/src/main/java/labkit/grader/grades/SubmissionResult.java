@@ -220,7 +220,7 @@ public record SubmissionResult(
         Status.REVIEW, sentences, OptionalDouble.empty(), audit, cost, outdated, decision);
   }
 
-  private List<String> missingPoints() {
+  public List<String> missingPoints() {
     return parts.stream()
         .filter(part -> part.byHand == ByHand.PENDING)
         .map(PartResult::why)

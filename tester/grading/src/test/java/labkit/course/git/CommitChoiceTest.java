@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -106,7 +105,7 @@ class CommitChoiceTest {
   }
 
   private void enter(String field, String value) throws IOException {
-    new Entries(row, PLAN).enter(field, value, Instant.MAX);
+    new Entries(row, PLAN).enter(field, value, /* mayGoBack= */ true);
   }
 
   private void see(String text) throws IOException {
