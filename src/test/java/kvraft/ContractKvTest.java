@@ -6,13 +6,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import kvraft.rpc.Err;
-import labkit.cluster.ClientConnections;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
 import labkit.cluster.clients.Await;
-import labkit.cluster.clients.RecordedStore;
 import labkit.cluster.clients.Rounds;
 import labkit.labs.kvraft.KvCluster;
+import labkit.labs.kvraft.LossyClerk;
 import labkit.labs.kvraft.OneLeaderScenarios;
 import labkit.labs.kvraft.OverlappingClients;
 import labkit.labs.kvraft.RecordedClerk;
@@ -50,7 +49,13 @@ class ContractKvTest {
 
   private KvCluster open(String title) {
     KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, NO_SNAPSHOTS);
-    kv.cluster().begin("Contract test (4B): " + title);
+    kv.begin("Contract test (4B): " + title);
+    return kv;
+  }
+
+  private KvCluster openWithSnapshots(String title) {
+    KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, SHORT_LOG);
+    kv.begin("Contract test (4C): " + title);
     return kv;
   }
 
@@ -62,11 +67,11 @@ class ContractKvTest {
   void TestContractMaybe4B() {
     KvCluster kv = open("when a Put returns ErrMaybe");
     RelayedClerk clerk = RelayedClerk.make(kv);
-    clerk.trials().checkPuts(clerk::checkLeader);
-    kv.servers().crash(clerk.clerk().leader());
-    clerk.recorded().get("missing");
+    clerk.checkPutsWithLostMessages();
+    kv.crash(clerk.leader());
+    clerk.get("missing");
     clerk.checkLeader();
-    kv.cluster().end();
+    kv.end();
   }
 
   // Contract (KvClerk.get): it retries until a server has executed the Get, and returns that reply.
@@ -74,8 +79,9 @@ class ContractKvTest {
   @Test
   void TestContractGet4B() {
     KvCluster kv = open("Gets with lost messages");
-    RelayedClerk.make(kv).trials().checkGets();
-    kv.cluster().end();
+    RelayedClerk clerk = RelayedClerk.make(kv);
+    clerk.checkGetsWithLostMessages();
+    kv.end();
   }
 
   // Contract (KvClerk): a Put retries until a server has executed it, however long that takes. A
@@ -83,33 +89,31 @@ class ContractKvTest {
   @Test
   void TestContractPause4B() throws Exception {
     KvCluster kv = open("a clerk pauses between retries");
-    kv.servers().all().forEach(kv.servers()::disconnect); // so that no leader can be elected
+    kv.disconnectAll(); // so that no leader can be elected
     RelayedClerk clerk = RelayedClerk.make(kv);
-    CompletableFuture<Err> put =
-        kv.cluster().run().fork("writer", () -> clerk.recorded().put("key", "value", 0));
+    CompletableFuture<Err> put = kv.inBackground("writer", () -> clerk.put("key", "value", 0));
     Thread.sleep(WITHOUT_LEADER);
-    int requests = clerk.losses().requests();
+    int requests = clerk.requestsSent();
     expect(
         !put.isDone(),
-        "a clerk gave up within %d s and returned %s, although no server had executed"
-            + " its Put; keep retrying",
+        "expected a clerk to keep retrying until a server has executed its Put, but it gave up"
+            + " within %d s and returned %s",
         WITHOUT_LEADER.toSeconds(),
         put.getNow(null));
     if (requests > MAX_REQUESTS) {
-      kv.cluster()
-          .run()
-          .warn(
-              ("during %d s with no leader, a clerk sent %d requests to %d servers (>"
-                      + " %d); pause once all the servers have replied ErrWrongLeader")
-                  .formatted(WITHOUT_LEADER.toSeconds(), requests, SERVERS, MAX_REQUESTS));
+      kv.warn(
+          ("during %d s with no leader, a clerk sent %d requests to %d servers (>"
+                  + " %d); pause once all the servers have replied ErrWrongLeader")
+              .formatted(WITHOUT_LEADER.toSeconds(), requests, SERVERS, MAX_REQUESTS));
     }
-    kv.servers().connectAll();
+    kv.connectAll();
     expect(
         Await.until(KvCluster.OPERATION_LIMIT, put::isDone),
-        "a clerk did not return within %d s after all servers were reconnected",
+        "expected a Put to return within %d s after all servers were reconnected, but its clerk"
+            + " is still waiting",
         KvCluster.OPERATION_LIMIT.toSeconds());
     kv.checkHistory();
-    kv.cluster().end();
+    kv.end();
   }
 
   // Contract (KvService.put and get): a Put updates its key if the version matches, and changes
@@ -140,8 +144,7 @@ class ContractKvTest {
   // Those that change nothing still fill the log, and the servers may never get a quiet moment.
   @Test
   void TestContractSizeLimit4C() throws Exception {
-    KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, SHORT_LOG);
-    kv.cluster().begin("Contract test (4C): a long run of each kind of operation");
+    KvCluster kv = openWithSnapshots("a long run of each kind of operation");
     RecordedClerk clerk = kv.makeClerk();
     long first = clerk.putAtLeastOnce("k", "v", 0);
     checkLongRun(kv, "Gets", _ -> clerk.get("k"));
@@ -149,17 +152,16 @@ class ContractKvTest {
     checkLongRun(kv, "Puts with a wrong version", _ -> clerk.put("k", "w", 0));
     checkLongRun(kv, "Puts to a missing key", _ -> clerk.put("missing", "w", 1));
     checkLongRun(kv, "Puts that store the same value", i -> clerk.put("k", "v", first + i));
-    kv.servers().crashAll();
-    kv.servers().startAll();
+    kv.restartAll();
     new OverlappingClients(kv).checkLogsTrimmed(8 * SHORT_LOG);
     kv.checkHistory();
-    kv.cluster().end();
+    kv.end();
   }
 
   private static void checkLongRun(KvCluster kv, String kind, IntConsumer operation)
       throws InterruptedException {
     String run = LONG_RUN + " " + kind + " in a row";
-    kv.cluster().run().step(run);
+    kv.step(run);
     for (int i = 0; i < LONG_RUN; i++) {
       operation.accept(i);
     }
@@ -170,37 +172,28 @@ class ContractKvTest {
   // retry a snapshot replaces the log and all servers restart.
   @Test
   void TestContractLostReply4C() throws Exception {
-    KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, SHORT_LOG);
-    kv.cluster().begin("Contract test (4C): a lost reply before a snapshot");
-    ClientConnections connections = kv.makeConnections();
-    RecordedStore clerk = kv.recorded(connections.client(), kv.makeClerk(connections));
+    KvCluster kv = openWithSnapshots("a lost reply before a snapshot");
+    LossyClerk clerk = kv.makeLossyClerk();
     RecordedClerk other = kv.makeClerk();
     boolean wasReplyLost = false;
     for (int round : Rounds.upTo(3)) {
       String key = "k" + round;
       clerk.get(key); // finds the leader, and opens a session if the clerk needs one
-      loseReplies(kv, connections, /* areLost= */ true);
-      CompletableFuture<Err> put =
-          kv.cluster().run().fork("writer", () -> clerk.put(key, "mine", 0));
+      clerk.loseReplies();
+      CompletableFuture<Err> put = kv.inBackground("writer", () -> clerk.put(key, "mine", 0));
       wasReplyLost |= awaitKey(other, key);
-      connections.disconnect();
+      clerk.disconnect();
       snapshotAndRestart(kv, other);
-      loseReplies(kv, connections, /* areLost= */ false);
-      connections.connect();
+      clerk.deliverReplies();
+      clerk.connect();
       put.get();
       other.get(key);
     }
     kv.checkHistory();
     if (!wasReplyLost) {
-      kv.cluster()
-          .run()
-          .markNotApplicable("no Put was executed while the clerk's replies were lost");
+      kv.markNotApplicable("no Put was executed while the clerk's replies were lost");
     }
-    kv.cluster().end();
-  }
-
-  private static void loseReplies(KvCluster kv, ClientConnections client, boolean areLost) {
-    kv.servers().all().forEach(i -> client.lose(kv.servers().serverName(i), false, areLost));
+    kv.end();
   }
 
   /** Waits for another client's Put to create the key. Returns false on timeout. */
@@ -220,7 +213,6 @@ class ContractKvTest {
     for (int i = 0; i < getsToFillLog; i++) {
       client.get("filler");
     }
-    kv.servers().crashAll();
-    kv.servers().startAll();
+    kv.restartAll();
   }
 }

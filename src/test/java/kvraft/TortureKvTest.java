@@ -13,13 +13,11 @@ import kvraft.rpc.GetReply;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
-import labkit.cluster.clients.Await;
 import labkit.cluster.clients.PutCounts;
 import labkit.cluster.clients.PutLoop;
 import labkit.cluster.clients.Rounds;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
-import labkit.cluster.raft.Guarantees;
 import labkit.labs.kvraft.KvCluster;
 import labkit.labs.kvraft.RecordedClerk;
 import labkit.labs.kvraft.Workload;
@@ -55,7 +53,7 @@ class TortureKvTest {
 
   private KvCluster open(Net net, int maxRaftState, String title) {
     KvCluster kv = new KvCluster(server(), clerk(), SERVERS, net, maxRaftState);
-    kv.cluster().begin(title);
+    kv.begin(title);
     return kv;
   }
 
@@ -64,7 +62,7 @@ class TortureKvTest {
   void TestTortureReads4B() throws Exception {
     KvCluster kv =
         open(Net.RELIABLE, NO_SNAPSHOTS, "Torture test (4B): reads from old and new leaders");
-    Random random = kv.cluster().run().random();
+    Random random = kv.random();
     RecordedClerk clerk = kv.makeClerk();
     long version = clerk.putAtLeastOnce(KEY, "first", 0);
     for (int round : Rounds.upTo(READ_ROUNDS)) {
@@ -76,7 +74,7 @@ class TortureKvTest {
       clerk.checkGet(KEY, "end of round " + round, version);
     }
     kv.checkHistory();
-    kv.cluster().end();
+    kv.end();
   }
 
   /**
@@ -93,14 +91,14 @@ class TortureKvTest {
     for (int i = 0; i < 2; i++) {
       RecordedClerk reader = kv.makeClerkConfinedTo(List.of(leader));
       clerks.add(reader);
-      readers.add(kv.cluster().run().fork("reader", () -> read(reader, stop)));
+      readers.add(kv.inBackground("reader", () -> read(reader, stop)));
     }
     if (random.nextBoolean()) {
       Duration late = Duration.ofMillis(300 + random.nextInt(1200));
-      others.forEach(other -> kv.servers().holdReplies(leader, other, late));
+      others.forEach(other -> kv.holdReplies(leader, other, late));
       Thread.sleep(random.nextInt(250));
     }
-    kv.servers().partition(List.of(leader), others);
+    kv.partition(List.of(leader), others);
     RecordedClerk writer = kv.makeClerkConfinedTo(others);
     for (int puts = 1 + random.nextInt(3); puts > 0; puts--) {
       version = writer.putAtLeastOnce(KEY, "new " + version, version);
@@ -109,11 +107,11 @@ class TortureKvTest {
     writer.get(KEY);
     Thread.sleep(random.nextInt(500));
     stop.set(true);
-    others.forEach(other -> kv.servers().holdReplies(leader, other, Duration.ZERO));
-    kv.servers().connectAll();
+    others.forEach(other -> kv.holdReplies(leader, other, Duration.ZERO));
+    kv.connectAll();
     clerks.forEach(RecordedClerk::connectAll);
     for (CompletableFuture<String> reader : readers) {
-      awaitEnd(kv, reader);
+      kv.checkCompletes(reader);
     }
     return version;
   }
@@ -126,15 +124,6 @@ class TortureKvTest {
     return "";
   }
 
-  private static void awaitEnd(KvCluster kv, CompletableFuture<?> operation)
-      throws InterruptedException {
-    if (!Await.byDeadline(kv.cluster(), KvCluster.OPERATION_LIMIT, operation::isDone)) {
-      throw CheckFailedError.fatal(
-          "an operation did not complete within %d s after a majority was restored",
-          KvCluster.OPERATION_LIMIT.toSeconds());
-    }
-  }
-
   /**
    * Crashes the leader right after it replies to a Put. The next leader's first request is a Get.
    */
@@ -142,10 +131,10 @@ class TortureKvTest {
       throws InterruptedException {
     int leader = clerk.leader();
     long now = clerk.putAtLeastOnce(KEY, "before the crash " + version, version);
-    kv.servers().crash(leader);
+    kv.crash(leader);
     RecordedClerk reader = kv.makeClerkConfinedTo(others(leader));
     reader.get(KEY);
-    kv.servers().start(leader);
+    kv.restart(leader);
     return now;
   }
 
@@ -156,30 +145,30 @@ class TortureKvTest {
     RecordedClerk clerk = kv.makeClerk();
     long version = clerk.putAtLeastOnce(KEY, "first", 0);
     int leader = clerk.leader();
-    int left = kv.cluster().run().random().nextBoolean() ? leader : others(leader).getFirst();
-    others(left).forEach(kv.servers()::crash);
+    int survivor = kv.random().nextBoolean() ? leader : others(leader).getFirst();
+    others(survivor).forEach(kv::crash);
     RecordedClerk writer = kv.makeClerk();
     CompletableFuture<Err> put =
-        kv.cluster().run().fork("writer", () -> writer.put(KEY, "second", version));
-    CompletableFuture<GetReply> get = kv.cluster().run().fork("reader", () -> clerk.get(KEY));
+        kv.inBackground("writer", () -> writer.put(KEY, "second", version));
+    CompletableFuture<GetReply> get = kv.inBackground("reader", () -> clerk.get(KEY));
     Thread.sleep(WITHOUT_MAJORITY);
     if (put.isDone() || get.isDone()) {
       CheckFailedError.fatal(
-          "%s returned, although only a minority of the servers was running",
+          "expected no operation to complete while only a minority was running, but %s returned",
           put.isDone() ? "a Put" : "a Get");
     }
-    others(left).forEach(kv.servers()::start);
-    awaitEnd(kv, put);
-    awaitEnd(kv, get);
+    others(survivor).forEach(kv::restart);
+    kv.checkCompletes(put);
+    kv.checkCompletes(get);
     clerk.get(KEY);
     kv.checkHistory();
-    kv.cluster().end();
+    kv.end();
   }
 
   // Is each Put executed at most once, despite crashes, partitions and duplicate requests?
   @Test
   void TestTorturePuts4B() throws Exception {
-    torment(
+    putDuringRandomFaults(
         open(
             Net.UNRELIABLE,
             NO_SNAPSHOTS,
@@ -190,71 +179,69 @@ class TortureKvTest {
   // Is the service linearizable under the same faults, with snapshots and several keys?
   @Test
   void TestTorturePuts4C() throws Exception {
-    torment(
+    putDuringRandomFaults(
         open(Net.UNRELIABLE, SHORT_LOG, "Torture test (4C): Puts, crashes and snapshots"),
         List.of("k0", "k1", "k2", "k3", "k4"));
   }
 
-  private static void torment(KvCluster kv, List<String> keys) throws Exception {
-    Random random = kv.cluster().run().random();
-    kv.servers().keepOldRequests();
+  private static void putDuringRandomFaults(KvCluster kv, List<String> keys) throws Exception {
+    Random random = kv.random();
+    kv.keepOldRequests();
     CompletableFuture<PutCounts> clients =
-        kv.cluster()
-            .run()
-            .fork(
-                "clients",
-                () -> kv.runClients(CLIENTS, CLIENTS_RUN, new PutLoop(CLIENTS, keys, random)));
+        kv.inBackground(
+            "clients",
+            () -> kv.runClients(CLIENTS, CLIENTS_RUN, new PutLoop(CLIENTS, keys, random)));
     // Faults may arrive faster than a solution can elect leaders, so stop injecting them when time
     // runs short, even if the clients have not finished.
     while (!clients.isDone() && Rounds.isTimeLeft()) {
       switch (random.nextInt(4)) {
-        case 0 -> kv.servers().partitionAtRandom();
-        case 1 -> bringOldRequests(kv, random);
+        case 0 -> kv.partitionAtRandom();
+        case 1 -> redeliverOldRequests(kv, random);
         default -> crashAtAMoment(kv, random);
       }
       Thread.sleep(random.nextInt(600));
-      restartCrashed(kv);
-      kv.servers().connectAll();
+      restartInRandomOrder(kv);
+      kv.connectAll();
       Thread.sleep(400 + random.nextInt(600));
     }
-    kv.cluster().network().reliable(true);
+    kv.makeNetworkReliable();
     PutCounts puts = clients.get();
-    Guarantees.checkCatchUp(kv.servers());
+    kv.checkReplicasCatchUp();
     if (keys.size() == 1) {
       checkNumberOfPuts(kv, keys.getFirst(), puts);
     }
     kv.checkHistory();
-    kv.cluster().end();
+    kv.end();
   }
 
-  private static void bringOldRequests(KvCluster kv, Random random) throws InterruptedException {
+  private static void redeliverOldRequests(KvCluster kv, Random random)
+      throws InterruptedException {
     for (int times = 1 + random.nextInt(8); times > 0; times--) {
-      kv.servers().bringOldRequest(random.nextInt(SERVERS));
+      kv.redeliverOldRequest(random.nextInt(SERVERS));
       Thread.sleep(random.nextInt(5));
     }
   }
 
   private static void crashAtAMoment(KvCluster kv, Random random) throws InterruptedException {
     Moment moment = List.of(Moment.values()).get(random.nextInt(3));
-    Watch watch =
-        kv.cluster().run().crashPoints().watch(kv.servers().all(), moment, 1 + random.nextInt(6));
+    Watch watch = kv.watchFor(kv.allServers(), moment, 1 + random.nextInt(6));
     boolean allCrash = random.nextInt(3) > 0;
     watch.await(
         HEARTBEAT,
         server -> {
           if (allCrash) {
-            kv.servers().crashAll();
+            kv.crashAll();
           } else {
-            kv.servers().crash(server);
+            kv.crash(server);
           }
         });
   }
 
-  private static void restartCrashed(KvCluster kv) {
-    List<Integer> crashed = new ArrayList<>(kv.servers().all());
-    crashed.removeIf(kv.servers()::isRunning);
-    Collections.shuffle(crashed, kv.cluster().run().random());
-    crashed.forEach(kv.servers()::start);
+  private static void restartInRandomOrder(KvCluster kv) {
+    List<Integer> crashed = new ArrayList<>(kv.allServers());
+    crashed.removeIf(kv::isRunning);
+    Collections.shuffle(crashed, kv.random());
+    crashed.forEach(kv::restart);
   }
 
   private static void checkNumberOfPuts(KvCluster kv, String key, PutCounts puts) {

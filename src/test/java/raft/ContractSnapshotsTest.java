@@ -44,7 +44,7 @@ class ContractSnapshotsTest {
     checkPersistBytes(cluster);
 
     // Restart one server alone first, so that no peer can send it a snapshot.
-    cluster.servers().crashAll();
+    cluster.crashAll();
     cluster.restart(1);
     checkPersistBytes(cluster);
     Thread.sleep(Duration.ofSeconds(1));
@@ -56,13 +56,13 @@ class ContractSnapshotsTest {
   /** Retries, because Raft may occasionally persist something between the two readings. */
   private static void checkPersistBytes(RaftCluster cluster) throws InterruptedException {
     int tries = 10;
-    for (int server : cluster.servers().connected()) {
+    for (int server : cluster.connectedServers()) {
       int said = cluster.persistBytes(server).orElseThrow();
-      int saved = cluster.servers().raftStateSize(server);
+      int saved = cluster.raftStateSize(server);
       for (int i = 1; i < tries && said != saved; i++) {
         Thread.sleep(50);
         said = cluster.persistBytes(server).orElseThrow();
-        saved = cluster.servers().raftStateSize(server);
+        saved = cluster.raftStateSize(server);
       }
       expect(
           said == saved,
@@ -104,12 +104,10 @@ class ContractSnapshotsTest {
     Object covered = cluster.awaitCommit(index + 1, SERVERS);
     int term = cluster.termOfSnapshot(late);
     if (last.isEmpty() || !covered.equals("last") || end > index + interval) {
-      cluster
-          .run()
-          .markNotApplicable(
-              "the entries were not committed at the indexes where the test needed a snapshot to end");
+      cluster.markNotApplicable(
+          "the entries were not committed at the indexes where the test needed a snapshot to end");
     } else if (term == 0) {
-      cluster.run().markNotApplicable("the follower caught up without a snapshot");
+      cluster.markNotApplicable("the follower caught up without a snapshot");
     } else {
       expect(
           term == last.get().term(),
@@ -187,7 +185,7 @@ class ContractSnapshotsTest {
     for (int i = 0; i < 2 * INTERVAL; i++) {
       cluster.oneWithRetry(cluster.randomCommand(), SERVERS);
     }
-    int size = cluster.servers().raftStateSize(leader);
+    int size = cluster.raftStateSize(leader);
     expect(
         size <= most,
         "server %d had 40 entries that were never committed; %d commands and a"
@@ -213,14 +211,13 @@ class ContractSnapshotsTest {
       cluster.oneWithRetry(cluster.randomCommand(), SERVERS - 1);
     }
     List<Integer> others = List.of(cluster.after(old, 1), cluster.after(old, 2));
-    others.forEach(other -> cluster.servers().cutOneWay(old, other, true));
+    others.forEach(other -> cluster.cutOneWay(old, other));
     cluster.connect(old);
 
     // A leader may wait for an earlier call to fail, which takes up to 7 s.
     if (!Await.until(Duration.ofSeconds(10), () -> cluster.termOfSnapshot(old) > 0)) {
-      cluster
-          .run()
-          .markNotApplicable("a follower whose replies were all lost got no snapshot within 10 s");
+      cluster.markNotApplicable(
+          "a follower whose replies were all lost got no snapshot within 10 s");
     }
     int term = cluster.termOfSnapshot(old);
     boolean isAdopted = Await.until(Duration.ofSeconds(1), () -> cluster.term(old) >= term);
@@ -231,7 +228,7 @@ class ContractSnapshotsTest {
         old,
         term,
         cluster.term(old));
-    others.forEach(other -> cluster.servers().cutOneWay(old, other, false));
+    others.forEach(other -> cluster.healOneWay(old, other));
     cluster.oneWithRetry(cluster.randomCommand(), SERVERS);
     checkElectionDespiteOldSnapshot(cluster, requests, old);
     cluster.end();

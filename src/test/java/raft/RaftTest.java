@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
  * Your Raft must still pass them in Lab 4. The names, titles and limits are the course's.
  *
  * <p>Each test starts a cluster, injects some faults, and uses {@link RaftCluster} to check that
- * Raft's guarantees held.
+ * Raft's guarantees held. {@code one(command, n)} gives a command to a leader, and waits until n
+ * servers have applied it. {@code oneWithRetry} does the same, but lets a leader lose the command.
+ * {@code after(leader, 1)} is simply the next server, and so a follower.
  */
 @LabTest(with = {ScriptTest.class, ContractRaftTest.class, ContractSnapshotsTest.class})
 class RaftTest {
@@ -146,7 +148,7 @@ class RaftTest {
   void TestRPCBytes3B() throws InterruptedException {
     RaftCluster cluster = open(3, RELIABLE, "Test (3B): RPC byte count");
     cluster.one(99, cluster.size());
-    long bytesBefore = cluster.network().totalBytes();
+    long bytesBefore = cluster.totalBytes();
 
     // Is each command sent to each server only once?
     long sent = 0;
@@ -156,7 +158,7 @@ class RaftTest {
       expect(got == index, "got index %d but expected %d", got, index);
       sent += command.length();
     }
-    long got = cluster.network().totalBytes() - bytesBefore;
+    long got = cluster.totalBytes() - bytesBefore;
     long expected = cluster.size() * sent;
     expect(
         Harm.MESSAGES,
@@ -190,15 +192,20 @@ class RaftTest {
     // A leader with no followers must not commit anything.
     int leader2 = cluster.checkOneLeader();
     cluster.disconnect(cluster.after(leader2, 1), cluster.after(leader2, 2));
-    Optional<Started> started = cluster.start(leader2, 104);
-    expect(started.isPresent(), "leader rejected Start()");
-    int index = started.orElseThrow().index();
+    int index = startOnLeader(cluster, leader2, 104);
     expect(index == 4, "expected index 4, got %d", index);
     sleepTwoElectionTimeouts();
     int committed = cluster.nCommitted(4);
     expect(committed == 0, "%d committed but no majority", committed);
 
     cluster.end();
+  }
+
+  /** Returns the index that the leader gave the command. */
+  private static int startOnLeader(RaftCluster cluster, int leader, int command) {
+    Optional<Started> started = cluster.start(leader, command);
+    expect(started.isPresent(), "leader rejected Start()");
+    return started.get().index();
   }
 
   @Test
@@ -255,9 +262,7 @@ class RaftTest {
     int leader = cluster.checkOneLeader();
     int[] three = {cluster.after(leader, 1), cluster.after(leader, 2), cluster.after(leader, 3)};
     cluster.disconnect(three);
-    Optional<Started> started = cluster.start(leader, 20);
-    expect(started.isPresent(), "leader rejected Start()");
-    int index = started.orElseThrow().index();
+    int index = startOnLeader(cluster, leader, 20);
     expect(index == 2, "expected index 2, got %d", index);
     sleepTwoElectionTimeouts();
     int committed = cluster.nCommitted(index);
@@ -266,10 +271,10 @@ class RaftTest {
     // The three may have elected a leader that lacks the command, so the next index is 2 or 3.
     cluster.connect(three);
     int leader2 = cluster.checkOneLeader();
-    Optional<Started> started2 = cluster.start(leader2, 30);
-    expect(started2.isPresent(), "leader2 rejected Start()");
-    int index2 = started2.orElseThrow().index();
-    expect(index2 == 2 || index2 == 3, "unexpected index %d", index2);
+    Optional<Started> started = cluster.start(leader2, 30);
+    expect(started.isPresent(), "leader2 rejected Start()");
+    int index2 = started.get().index();
+    expect(index2 == 2 || index2 == 3, "unexpected index %d; expected 2 or 3", index2);
     cluster.oneWithRetry(1000, 5);
 
     cluster.end();
@@ -303,7 +308,7 @@ class RaftTest {
     List<Future<Optional<Started>>> starts = new ArrayList<>();
     for (int command : commands) {
       starts.add(
-          cluster.run().fork("start " + command, () -> startInTerm(cluster, leading, command)));
+          cluster.inBackground("start " + command, () -> startInTerm(cluster, leading, command)));
     }
 
     List<Object> committed = new ArrayList<>();
@@ -398,7 +403,7 @@ class RaftTest {
     oneMany(cluster, 50, 3);
 
     // Do all five agree in the end?
-    cluster.servers().connectAll();
+    cluster.connectAll();
     cluster.oneWithRetry(cluster.randomCommand(), 5);
 
     cluster.end();
@@ -423,7 +428,7 @@ class RaftTest {
 
     // Does an election take only a few RPCs?
     cluster.checkOneLeader();
-    int forElection = cluster.network().totalRpcs();
+    int forElection = cluster.totalRpcs();
     expect(
         Harm.MESSAGES,
         1 <= forElection
@@ -440,9 +445,9 @@ class RaftTest {
     expect(success, "term changed too often");
 
     // Does an idle cluster send only a few RPCs?
-    int before = cluster.network().totalRpcs();
+    int before = cluster.totalRpcs();
     Thread.sleep(ELECTION_TIMEOUT);
-    int idle = cluster.network().totalRpcs() - before;
+    int idle = cluster.totalRpcs() - before;
     expect(
         Harm.MESSAGES,
         isWithinBudget(cluster, idle, Requirement.IDLE_RPCS.amount()), // 60
@@ -456,11 +461,12 @@ class RaftTest {
   private static boolean agreeOnTenWithFewRpcs(RaftCluster cluster) throws InterruptedException {
     Leading leading = cluster.awaitOneLeader();
     int term = leading.term();
-    int before = cluster.network().totalRpcs();
+    int before = cluster.totalRpcs();
     Optional<Started> first = startInTerm(cluster, leading, 1);
     if (first.isEmpty()) {
       return false;
     }
+    int firstIndex = first.get().index();
 
     List<Object> commands = new ArrayList<>();
     for (int i = 1; i <= 11; i++) { // the test does not wait for the last one
@@ -470,10 +476,15 @@ class RaftTest {
       if (started.isEmpty()) {
         return false;
       }
-      expect(started.get().index() == first.get().index() + i, "Start() failed");
+      int index = started.get().index();
+      expect(
+          index == firstIndex + i,
+          "Start() failed: expected index %d, got %d",
+          firstIndex + i,
+          index);
     }
     for (int i = 1; i <= 10; i++) {
-      int index = first.get().index() + i;
+      int index = firstIndex + i;
       Optional<Object> committed = cluster.awaitCommitInTerm(index, cluster.size(), term);
       if (committed.isEmpty()) {
         return false;
@@ -485,9 +496,8 @@ class RaftTest {
           index,
           commands.get(i - 1));
     }
-    int rpcs = cluster.network().totalRpcs() - before;
-    if (!cluster.servers().all().stream()
-        .allMatch(server -> cluster.state(server).orElseThrow().term() == term)) {
+    int rpcs = cluster.totalRpcs() - before;
+    if (hasTermChanged(cluster, term)) {
       return false;
     }
     expect(
@@ -497,6 +507,10 @@ class RaftTest {
         rpcs,
         10);
     return true;
+  }
+
+  private static boolean hasTermChanged(RaftCluster cluster, int term) {
+    return cluster.allServers().stream().anyMatch(server -> cluster.term(server) != term);
   }
 
   // ---- 3C: persistence
@@ -602,11 +616,11 @@ class RaftTest {
         cluster.crash(started.getLast().server());
       }
       int lucky = random.nextInt(cluster.size());
-      if (cluster.servers().connected().size() < 3 && !cluster.servers().isRunning(lucky)) {
+      if (cluster.connectedServers().size() < 3 && !cluster.isRunning(lucky)) {
         cluster.restart(lucky);
       }
     }
-    restartMissing(cluster);
+    restartCrashed(cluster);
     cluster.oneWithRetry(cluster.randomCommand(), 5);
 
     cluster.end();
@@ -618,9 +632,9 @@ class RaftTest {
     Thread.sleep(shortPause ? random.nextInt(13) : random.nextInt(500));
   }
 
-  private static void restartMissing(RaftCluster cluster) {
-    for (int server : cluster.servers().all()) {
-      if (!cluster.servers().isRunning(server)) {
+  private static void restartCrashed(RaftCluster cluster) {
+    for (int server : cluster.allServers()) {
+      if (!cluster.isRunning(server)) {
         cluster.restart(server);
       }
     }
@@ -636,11 +650,11 @@ class RaftTest {
       for (int i = 0; i < 4; i++) {
         int command = 100 * round + i;
         inBackground.add(
-            cluster.run().fork("one " + command, () -> cluster.oneWithRetry(command, 1)));
+            cluster.inBackground("one " + command, () -> cluster.oneWithRetry(command, 1)));
       }
       cluster.oneWithRetry(round, 1);
     }
-    cluster.network().reliable(true);
+    cluster.makeNetworkReliable();
     for (Future<Integer> one : inBackground) {
       one.get();
     }
@@ -659,23 +673,23 @@ class RaftTest {
     // lost, delayed and reordered.
     for (int round = 0; round < 1000; round++) {
       if (round == 200) {
-        cluster.network().longReordering(true);
+        cluster.reorderReplies();
       }
       List<Integer> leaders =
           cluster.startOnAll(cluster::randomCommand).stream()
               .map(Started::server)
-              .filter(cluster.servers()::isConnected)
+              .filter(cluster::isConnected)
               .toList();
       pauseAsInFigure8(random);
       if (!leaders.isEmpty() && random.nextBoolean()) {
         cluster.disconnect(leaders.getLast());
       }
       int lucky = random.nextInt(cluster.size());
-      if (cluster.servers().connected().size() < 3 && !cluster.servers().isConnected(lucky)) {
+      if (cluster.connectedServers().size() < 3 && !cluster.isConnected(lucky)) {
         cluster.connect(lucky);
       }
     }
-    cluster.servers().connectAll();
+    cluster.connectAll();
     cluster.oneWithRetry(cluster.randomCommand(), 5);
 
     cluster.end();
@@ -705,9 +719,9 @@ class RaftTest {
       Thread.sleep(ELECTION_TIMEOUT.multipliedBy(7).dividedBy(10));
     }
     Thread.sleep(ELECTION_TIMEOUT);
-    cluster.network().reliable(true);
-    restartMissing(cluster);
-    cluster.servers().connectAll();
+    cluster.makeNetworkReliable();
+    restartCrashed(cluster);
+    cluster.connectAll();
     clients.stop();
     Thread.sleep(ELECTION_TIMEOUT);
     cluster.oneWithRetry(cluster.randomCommand(), 5);
@@ -722,7 +736,7 @@ class RaftTest {
     }
     if (random.nextInt(100) < 50) {
       int server = random.nextInt(cluster.size());
-      if (cluster.servers().isRunning(server)) {
+      if (cluster.isRunning(server)) {
         cluster.connect(server);
       } else {
         cluster.restart(server);

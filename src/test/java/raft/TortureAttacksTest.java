@@ -44,7 +44,7 @@ class TortureAttacksTest {
 
   private static void attack(RaftCluster cluster, String title) throws InterruptedException {
     cluster.begin(title);
-    cluster.servers().keepOldRequests();
+    cluster.keepOldRequests();
     AttackRounds rounds = new AttackRounds(cluster, TORTURE);
     for (int round = 0; round < ROUNDS && rounds.isTimeLeft(); round++) {
       rounds.any();

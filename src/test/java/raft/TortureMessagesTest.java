@@ -56,12 +56,12 @@ class TortureMessagesTest {
       }
       // Only the candidate can request votes, and the replies are delayed.
       hold(cluster, candidate, Duration.ofMillis(torture.between(500, 1400)));
-      cluster.servers().star(candidate, List.of(leader, voter));
+      cluster.star(candidate, List.of(leader, voter));
       awaitTerm(cluster, torture, candidate, term + 1);
-      cluster.servers().partition(List.of(candidate), List.of(leader, voter));
+      cluster.partition(List.of(candidate), List.of(leader, voter));
       torture.checkLeadersFor(Duration.ofMillis(torture.between(1000, 1800)));
       hold(cluster, candidate, Duration.ZERO);
-      cluster.servers().connectAll();
+      cluster.connectAll();
       torture.checkLeadersFor(Duration.ofMillis(torture.between(10, 500)));
     }
     torture.endInAgreement();
@@ -79,7 +79,7 @@ class TortureMessagesTest {
   }
 
   private static void hold(RaftCluster cluster, int from, Duration howLong) {
-    cluster.servers().all().forEach(to -> cluster.servers().holdReplies(from, to, howLong));
+    cluster.allServers().forEach(to -> cluster.holdReplies(from, to, howLong));
   }
 
   // If a leader stalls while sending, do its messages still carry its own term (Figure 2)? Code
@@ -93,12 +93,12 @@ class TortureMessagesTest {
       int old = torture.awaitLeader();
       cluster.disconnect(old);
       torture.startSome(old, torture.between(1, 2)); // which it keeps resending
-      Watch watch = cluster.run().crashPoints().watch(List.of(old), Moment.SENT, 1);
+      Watch watch = cluster.watchFor(List.of(old), Moment.SENT, 1);
       cluster.connect(old);
       if (watch.await(HEARTBEAT, _ -> replacePausedLeader(cluster, torture, old))) {
         agreeWithOne(torture, torture.awaitLeader());
       }
-      cluster.servers().connectAll();
+      cluster.connectAll();
     }
     torture.endInAgreement();
   }
@@ -109,20 +109,17 @@ class TortureMessagesTest {
    */
   private static void replacePausedLeader(RaftCluster cluster, TortureSteps torture, int old)
       throws InterruptedException {
-    cluster.servers().pause(old);
+    cluster.pause(old);
     int next = torture.awaitLeaderAmong(torture.allBut(old));
     cluster.disconnect(old);
     agreeWithOne(torture, next);
     cluster.disconnect(torture.onceIn(2) ? next : torture.allBut(old, next).getFirst());
     cluster.connect(old);
-    cluster.servers().resume(old);
+    cluster.resume(old);
   }
 
   private static void agreeWithOne(TortureSteps torture, int leader) throws InterruptedException {
-    Optional<Started> last = torture.startSome(leader, torture.between(1, 2));
-    if (last.isPresent()) {
-      torture.isApplied(last.get().index(), 2, LONGEST_AGREEMENT);
-    }
+    torture.startAndAwait(leader, torture.between(1, 2), 2, LONGEST_AGREEMENT);
   }
 
   // Does a follower of a newer leader reject entries from an older one (§5.1)?
@@ -133,7 +130,7 @@ class TortureMessagesTest {
     TortureSteps torture = new TortureSteps(cluster, TORTURE);
     for (int round = 0; round < 8 && torture.isTimeLeft(); round++) {
       exposeFollowerToBothLeaders(cluster, torture, torture.awaitLeader());
-      cluster.servers().connectAll();
+      cluster.connectAll();
       torture.pauseUpTo(100);
     }
     torture.endInAgreement();
@@ -149,24 +146,21 @@ class TortureMessagesTest {
     List<Integer> others = torture.allBut(old);
     int follower = others.getFirst();
     List<Integer> three = others.subList(1, 4);
-    cluster.servers().partition(List.of(old, follower), three);
+    cluster.partition(List.of(old, follower), three);
     if (torture.onceIn(2)) {
       torture.startSome(old, torture.between(1, 4));
     }
     int next = torture.awaitLeaderAmong(three);
     int away = three.stream().filter(server -> server != next).findFirst().orElseThrow();
     List<Integer> majority = torture.allBut(old, away);
-    cluster.servers().partition(List.of(old), torture.allBut(old));
-    cluster.servers().partition(majority, List.of(away));
+    cluster.partition(List.of(old), torture.allBut(old));
+    cluster.partition(majority, List.of(away));
     torture.startSome(old, torture.between(1, 3)); // which the follower does not have
-    Optional<Started> last = torture.startSome(next, torture.between(1, 2));
-    if (last.isPresent()) {
-      torture.isApplied(last.get().index(), 2, LONGEST_AGREEMENT);
-    }
-    cluster.servers().partition(List.of(old, follower), torture.allBut(old, follower));
+    torture.startAndAwait(next, torture.between(1, 2), 2, LONGEST_AGREEMENT);
+    cluster.partition(List.of(old, follower), torture.allBut(old, follower));
     torture.pauseUpTo(250);
     List<Integer> rest = List.of(old, follower, away);
-    cluster.servers().partition(rest, torture.allBut(rest.toArray(Integer[]::new)));
+    cluster.partition(rest, torture.allBut(rest.toArray(Integer[]::new)));
     torture.startSome(torture.awaitLeaderAmong(rest), 1);
     torture.pauseUpTo(100);
   }
@@ -183,7 +177,7 @@ class TortureMessagesTest {
       if (torture.makeLeader(leader, others.subList(0, 2))) {
         deposeAndReelect(cluster, torture, leader, others);
       }
-      cluster.servers().connectAll();
+      cluster.connectAll();
       leader = torture.oneOf(others);
     }
     torture.endInAgreement();
@@ -201,25 +195,25 @@ class TortureMessagesTest {
     int follower = others.get(0);
     List<Integer> three = others.subList(1, 4);
     int rival = three.getFirst();
-    cluster.servers().partition(List.of(leader, follower), three);
+    cluster.partition(List.of(leader, follower), three);
     long heldMs = torture.between(2500, 4500);
-    cluster.servers().holdReplies(leader, follower, Duration.ofMillis(heldMs));
+    cluster.holdReplies(leader, follower, Duration.ofMillis(heldMs));
     torture.startSome(leader, torture.between(2, 4));
     Thread.sleep(torture.between(120, 180)); // all are sent by the next heartbeat
     long arrival = System.nanoTime() + Duration.ofMillis(heldMs).toNanos();
     boolean leads = torture.makeLeader(rival, three.subList(1, 3));
-    cluster.servers().holdReplies(leader, follower, Duration.ZERO); // affects only later requests
+    cluster.holdReplies(leader, follower, Duration.ZERO); // affects only later requests
     if (!leads) {
       return;
     }
     Optional<Started> replacing = torture.startSome(rival, 1);
-    cluster.servers().connectAll();
+    cluster.connectAll();
     if (replacing.isPresent()) {
       torture.isApplied(replacing.get().index(), 5, LONGEST_AGREEMENT);
     }
     int helper = three.getLast();
     if (torture.makeLeader(leader, List.of(follower, helper))) {
-      cluster.servers().partition(List.of(leader, helper), torture.allBut(leader, helper));
+      cluster.partition(List.of(leader, helper), torture.allBut(leader, helper));
       torture.startSome(leader, torture.between(2, 4));
       Thread.sleep(Duration.ofNanos(Math.max(0, arrival - System.nanoTime())).plusMillis(20));
       // The three servers on the other side continue.

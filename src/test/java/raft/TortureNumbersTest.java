@@ -59,12 +59,12 @@ class TortureNumbersTest {
       throws InterruptedException {
     cluster.begin(title);
     TortureSteps first = new TortureSteps(cluster, TORTURE);
-    if (HighTerms.reach(cluster.servers(), first::highestTerm)) {
+    if (first.reachHighTerms()) {
       try (CalmPeriod _ = CalmPeriod.begin()) {
         commitSomething(cluster, new TortureSteps(cluster, TORTURE));
       }
     } else {
-      cluster.run().markNotApplicable(HighTerms.NOT_REACHED);
+      cluster.markNotApplicable(HighTerms.NOT_REACHED);
     }
     TortureMixTest.torment(cluster, new TortureSteps(cluster, TORTURE));
   }
@@ -72,9 +72,8 @@ class TortureNumbersTest {
   private static void commitSomething(RaftCluster cluster, TortureSteps torture)
       throws InterruptedException {
     while (torture.isTimeLeft()) {
-      Optional<Started> last = torture.startSome(torture.awaitLeader(), 1);
-      if (last.isPresent()
-          && torture.isApplied(last.get().index(), cluster.size(), LONGEST_COMMIT)) {
+      int leader = torture.awaitLeader();
+      if (torture.startAndAwait(leader, 1, cluster.size(), LONGEST_COMMIT)) {
         return;
       }
     }
@@ -110,7 +109,7 @@ class TortureNumbersTest {
     int late = cluster.random().nextInt(3);
     cluster.crash(late);
     cluster.begin("Torture test: a follower is missing thousands of entries");
-    cluster.run().events().markPersistenceOptional();
+    cluster.markPersistenceOptional();
     try (CalmPeriod _ = CalmPeriod.begin()) {
       TortureSteps torture = new TortureSteps(cluster, LONGEST_CATCH_UP);
       torture.awaitLeader();
@@ -131,7 +130,7 @@ class TortureNumbersTest {
           cluster.oneWithRetry(
               cluster.randomCommand(), 1); // making no progress at all is still a failure
         }
-        cluster.run().markNotApplicable(obstacle.get());
+        cluster.markNotApplicable(obstacle.get());
         cluster.end();
       }
     }

@@ -66,9 +66,9 @@ class TorturePersistenceTest {
       throws InterruptedException {
     String command = "any text: \"quotes\", \\ and\nlines;\u0085\u00e4 \ud83d\ude00";
     int leader = torture.awaitLeader();
-    var _ = cluster.run().fork("starter", () -> cluster.start(leader, command));
+    var _ = cluster.inBackground("starter", () -> cluster.start(leader, command));
     Thread.sleep(HEARTBEAT);
-    cluster.servers().crashAll();
+    cluster.crashAll();
   }
 
   /**
@@ -78,12 +78,12 @@ class TorturePersistenceTest {
   private static void crashAllAsSoonAsItIsApplied(
       RaftCluster cluster, TortureSteps torture, int leader) throws InterruptedException {
     torture.restartAllCrashed();
-    Watch watch = cluster.run().crashPoints().watch(cluster.servers().all(), Moment.APPLIED, 1);
+    Watch watch = cluster.watchFor(cluster.allServers(), Moment.APPLIED, 1);
     torture.startInBackground(leader, torture.between(1, 2));
     watch.await(
         HEARTBEAT,
         first -> {
-          cluster.servers().crashAll();
+          cluster.crashAll();
           List<Integer> others = torture.allBut(first);
           others.forEach(cluster::restart);
         });
@@ -96,7 +96,7 @@ class TorturePersistenceTest {
       throws InterruptedException {
     Moment moment = torture.oneOf(List.of(Moment.values()));
     List<Integer> watched = torture.onceIn(3) ? List.of(leader) : torture.allBut(leader);
-    Watch watch = cluster.run().crashPoints().watch(watched, moment, torture.between(1, 3));
+    Watch watch = cluster.watchFor(watched, moment, torture.between(1, 3));
     torture.startInBackground(leader, torture.between(1, 3));
     boolean allCrash = torture.onceIn(2);
     boolean leaderCrashes = torture.onceIn(2);
@@ -104,7 +104,7 @@ class TorturePersistenceTest {
         HEARTBEAT,
         server -> {
           if (allCrash) {
-            cluster.servers().crashAll();
+            cluster.crashAll();
           } else {
             cluster.crash(server);
           }

@@ -4,13 +4,11 @@ import static labkit.cluster.Cluster.Net.RELIABLE;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntSupplier;
 import labkit.cluster.LabTest;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
 import labkit.cluster.raft.RaftCluster;
-import labkit.cluster.raft.RaftCluster.Started;
 import labkit.labs.raft.TortureSteps;
 import org.junit.jupiter.api.Test;
 
@@ -83,12 +81,8 @@ class TorturePromisesTest {
   private static void crashAfterAnswer(
       RaftCluster cluster, TortureSteps torture, int leader, int follower)
       throws InterruptedException {
-    cluster.servers().holdReplies(leader, follower, Duration.ofMillis(torture.between(1, 3)));
-    Watch watch =
-        cluster
-            .run()
-            .crashPoints()
-            .watch(List.of(follower), Moment.ANSWERED, torture.between(1, 3));
+    cluster.holdReplies(leader, follower, Duration.ofMillis(torture.between(1, 3)));
+    Watch watch = cluster.watchFor(List.of(follower), Moment.ANSWERED, torture.between(1, 3));
     torture.startInBackground(leader, torture.between(1, 3));
     if (!watch.await(HEARTBEAT, cluster::crash)) {
       cluster.crash(follower);
@@ -98,10 +92,7 @@ class TorturePromisesTest {
 
   private static void agree(TortureSteps torture, int leader, int commands)
       throws InterruptedException {
-    Optional<Started> last = torture.startSome(leader, commands);
-    if (last.isPresent()) {
-      torture.isApplied(last.get().index(), 2, LONGEST_AGREEMENT);
-    }
+    torture.startAndAwait(leader, commands, 2, LONGEST_AGREEMENT);
   }
 
   // A server that crashes right after voting, or after being elected, must not vote for another
@@ -116,9 +107,9 @@ class TorturePromisesTest {
       List<Integer> candidates = torture.allBut(voter);
       // Now there is no leader, and the candidates cannot reach each other.
       torture.restart(voter);
-      cluster.servers().star(voter, candidates);
+      cluster.star(voter, candidates);
       for (int candidate : candidates) {
-        cluster.servers().holdReplies(candidate, voter, Duration.ofMillis(1));
+        cluster.holdReplies(candidate, voter, Duration.ofMillis(1));
       }
       if (torture.onceIn(2)) {
         restartVoterAfterItVotes(cluster, torture, voter, candidates);
@@ -126,9 +117,9 @@ class TorturePromisesTest {
         restartWinnerAfterElection(cluster, torture);
       }
       for (int candidate : candidates) {
-        cluster.servers().holdReplies(candidate, voter, Duration.ZERO);
+        cluster.holdReplies(candidate, voter, Duration.ZERO);
       }
-      cluster.servers().connectAll();
+      cluster.connectAll();
     }
     torture.endInAgreement();
   }
@@ -139,7 +130,7 @@ class TorturePromisesTest {
       throws InterruptedException {
     if (crashAfterVote(cluster, voter, candidates)) {
       cluster.restart(voter);
-      cluster.servers().star(voter, candidates);
+      cluster.star(voter, candidates);
       torture.checkLeadersFor(ELECTION);
     }
   }
@@ -153,7 +144,7 @@ class TorturePromisesTest {
     IntSupplier highestTerm = () -> candidates.stream().mapToInt(cluster::term).max().orElseThrow();
     int before = highestTerm.getAsInt();
     long deadline = System.nanoTime() + LONGEST_ELECTION.toNanos();
-    while (cluster.servers().isRunning(voter) && System.nanoTime() < deadline) {
+    while (cluster.isRunning(voter) && System.nanoTime() < deadline) {
       watchReply(cluster, voter)
           .await(
               Duration.ofNanos(deadline - System.nanoTime()),
@@ -163,11 +154,11 @@ class TorturePromisesTest {
                 }
               });
     }
-    return !cluster.servers().isRunning(voter);
+    return !cluster.isRunning(voter);
   }
 
   private static Watch watchReply(RaftCluster cluster, int server) {
-    return cluster.run().crashPoints().watch(List.of(server), Moment.ANSWERED, 1);
+    return cluster.watchFor(List.of(server), Moment.ANSWERED, 1);
   }
 
   private static void restartWinnerAfterElection(RaftCluster cluster, TortureSteps torture)
@@ -176,7 +167,7 @@ class TorturePromisesTest {
     if (torture.onceIn(2)) {
       torture.restart(elected);
     }
-    cluster.servers().star(elected, torture.allBut(elected));
+    cluster.star(elected, torture.allBut(elected));
     torture.checkLeadersFor(ELECTION);
   }
 }

@@ -75,13 +75,13 @@ class TortureRepliesTest {
     for (int round = 0; round < ROUNDS && torture.isTimeLeft(); round++) {
       List<Integer> others = torture.allBut(SLOW);
       if (torture.makeLeader(SLOW, others)) {
-        cluster.servers().connectAll();
+        cluster.connectAll();
         torture.startSome(SLOW, torture.between(INTERVAL, 3 * INTERVAL));
         for (int left = torture.between(2, 5); left > 0; left--) {
           loseReply(cluster, torture, SLOW, others.getFirst());
         }
       }
-      cluster.servers().connectAll();
+      cluster.connectAll();
       cluster.oneWithRetry(cluster.randomCommand(), SERVERS - 1); // the slow server is still behind
     }
     torture.endInAgreement();
@@ -90,7 +90,7 @@ class TortureRepliesTest {
   /** Disconnects the follower as soon as it replies, for long enough that the reply is lost. */
   private static void loseReply(RaftCluster cluster, TortureSteps torture, int leader, int follower)
       throws InterruptedException {
-    Watch watch = cluster.run().crashPoints().watch(List.of(follower), Moment.ANSWERED, 1);
+    Watch watch = cluster.watchFor(List.of(follower), Moment.ANSWERED, 1);
     torture.startInBackground(leader, torture.between(1, 3));
     watch.await(HEARTBEATS, cluster::disconnect);
     Thread.sleep(torture.between(5, 15));

@@ -4,12 +4,10 @@ import static labkit.cluster.Cluster.Net.RELIABLE;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import labkit.cluster.LabTest;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
 import labkit.cluster.raft.RaftCluster;
-import labkit.cluster.raft.RaftCluster.Started;
 import labkit.labs.raft.OldRequestRounds;
 import labkit.labs.raft.TortureSteps;
 import org.junit.jupiter.api.Test;
@@ -76,24 +74,20 @@ class TortureSnapshotsTest {
 
   private static void agree(TortureSteps torture, int leader, int servers)
       throws InterruptedException {
-    Optional<Started> last = torture.startSome(leader, torture.between(4, 8));
-    if (last.isPresent()) {
-      torture.isApplied(last.get().index(), servers, LONGEST_AGREEMENT);
-    }
+    torture.startAndAwait(leader, torture.between(4, 8), servers, LONGEST_AGREEMENT);
   }
 
   private static void crashAtAMoment(RaftCluster cluster, TortureSteps torture, int leader)
       throws InterruptedException {
     Moment moment = torture.onceIn(3) ? Moment.APPLIED : Moment.SAVED;
-    Watch watch =
-        cluster.run().crashPoints().watch(cluster.servers().all(), moment, torture.between(1, 12));
+    Watch watch = cluster.watchFor(cluster.allServers(), moment, torture.between(1, 12));
     torture.startInBackground(leader, torture.between(2, 5));
     boolean allCrash = torture.onceIn(2);
     watch.await(
         HEARTBEAT,
         server -> {
           if (allCrash) {
-            cluster.servers().crashAll();
+            cluster.crashAll();
           } else {
             cluster.crash(server);
           }
@@ -113,11 +107,11 @@ class TortureSnapshotsTest {
     TortureSteps torture = new TortureSteps(cluster, TORTURE);
     for (int round = 0; round < 12 && torture.isTimeLeft(); round++) {
       int leader = torture.awaitLeader();
-      if (cluster.servers().connected().size() == SERVERS) {
+      if (cluster.connectedServers().size() == SERVERS) {
         snapshotAfterEntries(cluster, torture, leader);
       }
       torture.restartAllCrashed();
-      cluster.servers().connectAll();
+      cluster.connectAll();
       torture.pauseUpTo(400);
     }
     torture.endInAgreement();
@@ -154,15 +148,12 @@ class TortureSnapshotsTest {
     List<Integer> others = torture.allBut(leader);
     int follower = others.getFirst();
     int helper = others.getLast();
-    cluster.servers().holdReplies(leader, follower, Duration.ofMillis(torture.between(250, 500)));
-    cluster.servers().holdReplies(leader, helper, Duration.ofMillis(torture.between(100, 160)));
+    cluster.holdReplies(leader, follower, Duration.ofMillis(torture.between(250, 500)));
+    cluster.holdReplies(leader, helper, Duration.ofMillis(torture.between(100, 160)));
     torture.startSome(leader, torture.between(3, 5));
     Thread.sleep(torture.between(1, 5));
     cluster.disconnect(helper);
-    Optional<Started> last = torture.startSome(leader, torture.between(1, 3));
-    if (last.isPresent()) {
-      torture.isApplied(last.get().index(), 1, Duration.ofMillis(700));
-    }
+    torture.startAndAwait(leader, torture.between(1, 3), 1, Duration.ofMillis(700));
     cluster.crash(leader);
     cluster.connect(helper);
     int next = torture.awaitLeader();

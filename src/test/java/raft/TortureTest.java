@@ -113,7 +113,7 @@ public class TortureTest {
     }
     Thread.sleep(Duration.ofMillis(5 + random.nextInt(15)));
     cluster.crash(leader);
-    cluster.servers().connectAll();
+    cluster.connectAll();
   }
 
   private static void partitionWithSome(
@@ -121,7 +121,7 @@ public class TortureTest {
     List<Integer> others = torture.allBut(leader);
     List<Integer> side = new ArrayList<>(others.subList(0, followers));
     side.add(leader);
-    cluster.servers().partition(side, others.subList(followers, others.size()));
+    cluster.partition(side, others.subList(followers, others.size()));
   }
 
   /** Keeps a majority running. Other servers are restarted at random. */
@@ -145,7 +145,7 @@ public class TortureTest {
       int next = torture.awaitLeader();
       List<CompletableFuture<Void>> starters = new ArrayList<>();
       for (int i = 0; i < STARTERS; i++) {
-        starters.add(cluster.run().fork("starter-" + i, () -> startOnBoth(cluster, old, next)));
+        starters.add(cluster.inBackground("starter-" + i, () -> startOnBoth(cluster, old, next)));
       }
       cluster.connect(old);
       starters.forEach(CompletableFuture::join);

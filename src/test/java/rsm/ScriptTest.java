@@ -1,219 +1,72 @@
 package rsm;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import labkit.cluster.LabTest;
-import labkit.cluster.raft.ExplorationActions;
-import labkit.cluster.raft.NetworkActions;
 import labkit.cluster.raft.PlaysScript;
-import labkit.cluster.raft.RunsScripts;
-import labkit.cluster.raft.ScriptPlay;
-import labkit.cluster.raft.ServerActions;
-import labkit.labs.rsm.LedgerCluster;
-import labkit.script.Action.ChangeMaxRaftState;
-import labkit.script.Action.ExpectApplied;
-import labkit.script.Action.ExpectAppliedAnywhere;
-import labkit.script.Action.ExpectNotApplied;
-import labkit.script.Action.ExpectRecovery;
-import labkit.script.Action.ExpectReturned;
-import labkit.script.Action.ExpectSubmit;
-import labkit.script.Action.Kill;
-import labkit.script.Action.MaxRaftState;
-import labkit.script.Action.OfBackgroundCalls;
-import labkit.script.Action.OfExploration;
-import labkit.script.Action.OfRsm;
-import labkit.script.Action.OfServers;
-import labkit.script.Action.Pause;
-import labkit.script.Action.Submit;
-import labkit.script.Action.Submitted;
+import labkit.labs.rsm.RsmScriptPlayer;
 import org.junit.jupiter.api.Test;
-import rsm.SubmitResult.Done;
 
 /**
- * Runs scripts against the Rsm under test: the built-in ones, which expose common bugs, or your own
- * with {@code make SCRIPT=FILE rsm1}. See docs/students/scripts.md.
+ * Steers the Rsm under test through one tricky scenario at a time. Each test's steps are in the
+ * script that it names: scripts/rsm/NAME.play. Run your own with {@code make SCRIPT=FILE rsm1}; see
+ * docs/students/scripts.md.
  */
 @LabTest
-@RunsScripts({
-  OfServers.class,
-  OfRsm.class,
-  OfExploration.class,
-  OfBackgroundCalls.class,
-  ExpectAppliedAnywhere.class,
-  ExpectReturned.class,
-  Kill.class,
-  ChangeMaxRaftState.class
-})
-class ScriptTest {
-
-  private static final Optional<String> DONE = Optional.empty();
-  private static final int NO_SNAPSHOTS = -1;
-
-  /** An operation that the script has submitted, and its number in the ledger. */
-  private record Named(int server, String command, int number) {}
-
-  private final List<Named> submitted = new ArrayList<>();
-
-  /** Runs the script that the user named, or else the current test's script. */
-  void TestScript() throws InterruptedException {
-    ScriptPlay play = ScriptPlay.current();
-    int maxRaftState =
-        play.script().setting(MaxRaftState.class).map(MaxRaftState::bytes).orElse(NO_SNAPSHOTS);
-    LedgerCluster ledgers =
-        new LedgerCluster(Rsm::new, play.script().servers(), maxRaftState, play.script().name());
-    NetworkActions network = new NetworkActions(ledgers.cluster());
-    ServerActions servers = new ServerActions(ledgers, network);
-    if (play.script().has(ExpectRecovery.class)) {
-      ledgers.checkRefusals();
-    }
-    if (!play.script().has(Pause.class)) {
-      ledgers.noteLateLosses();
-    }
-    play.run(
-        network,
-        new ExplorationActions(
-                play.script(),
-                network,
-                servers,
-                Set.of("rsm"),
-                action ->
-                    switch (action) {
-                      case ExpectReturned(int server) -> ledgers.describePendingCall(server);
-                      case Kill(int server) -> {
-                        ledgers.kill(server);
-                        yield DONE;
-                      }
-                      case ChangeMaxRaftState(int bytes) -> {
-                        ledgers.changeMaxRaftState(bytes);
-                        yield DONE;
-                      }
-                      case ExpectRecovery() -> {
-                        ledgers.restartKilled();
-                        ledgers.checkAllReturn();
-                        ledgers.checkForLostResults();
-                        yield DONE;
-                      }
-                      case OfRsm ofRsm -> perform(ledgers, ofRsm);
-                      case OfServers ofServers -> servers.perform(ofServers);
-                      default -> throw new IllegalArgumentException(action.toString());
-                    })
-            .withBackgroundCalls(ledgers::submitUnlessBusy));
-    ledgers.cluster().end();
-  }
+class ScriptTest extends RsmScriptPlayer {
 
   // Does submit() return if its leader steps down, and nothing is ever applied at its log index?
   @Test
   @PlaysScript("lost-office")
   void TestScriptLostOffice4A() throws InterruptedException {
-    TestScript();
+    runScript();
   }
 
   // Does submit() return WrongLeader if a new leader commits another operation at its log index?
   @Test
   @PlaysScript("overwritten")
   void TestScriptOverwritten4A() throws InterruptedException {
-    TestScript();
+    runScript();
   }
 
   // Does submit() return if a snapshot covers its log index?
   @Test
   @PlaysScript("skipped-index")
   void TestScriptSkippedIndex4C() throws InterruptedException {
-    TestScript();
+    runScript();
   }
 
-  // make explore runs these, with the scenarios in choices.txt; see docs/students/simulation.md.
+  // ---- explorations, which make explore runs. Each tries many combinations of the choices in
+  // scripts/rsm/choices.txt; see docs/students/simulation.md.
 
+  // Does every submit() return the right result, however its leader is replaced and returns?
   @Test
   void TestExploreSubmits4A() throws InterruptedException {
-    TestScript();
+    runScript();
   }
 
+  // May submit() and kill() be called at any point, and overlap in any way?
   @Test
   void TestExploreCalls4A() throws InterruptedException {
-    TestScript();
+    runScript();
   }
 
+  // The same, with snapshots.
   @Test
   void TestExploreCalls4C() throws InterruptedException {
-    TestScript();
+    runScript();
   }
 
+  // Does every submit() return the right result when snapshots replace the log?
   @Test
   void TestExploreSubmits4C() throws InterruptedException {
-    TestScript();
+    runScript();
   }
 
-  private Optional<String> perform(LedgerCluster ledgers, OfRsm action) {
-    return switch (action) {
-      case MaxRaftState _ -> DONE;
-      case Submit(int server, String command) -> {
-        if (!ledgers.servers().isRunning(server)) {
-          yield Optional.of("S%d is not running".formatted(server));
-        }
-        submitted.add(new Named(server, command, ledgers.submit(server)));
-        yield DONE;
-      }
-      case ExpectSubmit(int server, String command, Submitted what) ->
-          expect(ledgers, server, command, what);
-      case ExpectApplied(int server, String command, int index) -> {
-        List<String> applied = applied(ledgers, server);
-        yield index <= applied.size() && applied.get(index - 1).equals(command)
-            ? DONE
-            : Optional.of(words(server, applied));
-      }
-      case ExpectNotApplied(int server, String command) -> {
-        List<String> applied = applied(ledgers, server);
-        yield applied.contains(command) ? Optional.of(words(server, applied)) : DONE;
-      }
-    };
+  /** The entry point for a script that you name with SCRIPT=. */
+  void TestScript() throws InterruptedException {
+    runScript();
   }
 
-  private Optional<String> expect(
-      LedgerCluster ledgers, int server, String command, Submitted expected) {
-    Optional<Named> operation =
-        submitted.stream()
-            .filter(named -> named.server == server && named.command.equals(command))
-            .findFirst();
-    if (operation.isEmpty()) {
-      return Optional.of("that operation was never submitted to S%d".formatted(server));
-    }
-    Submitted found =
-        ledgers
-            .answerOf(operation.get().number)
-            .map(answer -> answer instanceof Done ? Submitted.ANSWERED : Submitted.REFUSED)
-            .orElse(Submitted.WAITS);
-    return found == expected ? DONE : Optional.of("S%d %s".formatted(server, words(found)));
-  }
-
-  private static String words(Submitted found) {
-    return switch (found) {
-      case ANSWERED -> "has returned a result";
-      case REFUSED -> "has returned WrongLeader";
-      case WAITS -> "has not returned from submit()";
-    };
-  }
-
-  private List<String> applied(LedgerCluster ledgers, int server) {
-    return ledgers.executedBy(server).stream()
-        .map(number ->
-            submitted.stream()
-                .filter(named -> named.number == number)
-                .findFirst()
-                .map(Named::command)
-                .orElse("another operation"))
-        .toList();
-  }
-
-  private static String words(int server, List<String> commands) {
-    String all =
-        IntStream.rangeClosed(1, commands.size())
-            .mapToObj(index -> commands.get(index - 1) + " at " + index)
-            .collect(Collectors.joining(", "));
-    return "S%d has applied %s".formatted(server, all.isEmpty() ? "nothing" : all);
+  private void runScript() throws InterruptedException {
+    play(Rsm::new);
   }
 }

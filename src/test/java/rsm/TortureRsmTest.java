@@ -2,6 +2,7 @@ package rsm;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import labkit.cluster.LabTest;
 import labkit.cluster.clients.Rounds;
 import labkit.cluster.environment.CrashPoints.Moment;
@@ -32,13 +33,14 @@ public class TortureRsmTest {
   // Does every submit() call return, and is every Done correct, however often the leader changes?
   @Test
   void TestTortureSubmits4A() throws InterruptedException {
-    torment(NO_SNAPSHOTS, "Torture test (4A): leaders change while submit() calls wait");
+    changeLeadersWhileCallsWait(
+        NO_SNAPSHOTS, "Torture test (4A): leaders change while submit() calls wait");
   }
 
   // The same, with snapshots that cover operations for which calls are still waiting.
   @Test
   void TestTortureSubmits4C() throws InterruptedException {
-    torment(
+    changeLeadersWhileCallsWait(
         SHORT_LOG, "Torture test (4C): leaders change while submit() calls wait, with snapshots");
   }
 
@@ -47,7 +49,7 @@ public class TortureRsmTest {
   void TestTortureTerms4A() throws InterruptedException {
     LedgerCluster ledgers =
         new LedgerCluster(rsm(), NO_SNAPSHOTS, "Torture test (4A): terms above 127");
-    boolean areTermsHigh = HighTerms.reach(ledgers.servers(), ledgers::newestTerm);
+    boolean areTermsHigh = ledgers.reachHighTerms();
     ledgers.agree();
     ledgers.checkPatience(LONG_WAIT);
     if (areTermsHigh) {
@@ -56,12 +58,13 @@ public class TortureRsmTest {
         injectRandomFault(ledgers);
       }
     } else {
-      ledgers.cluster().run().markNotApplicable(HighTerms.NOT_REACHED);
+      ledgers.markNotApplicable(HighTerms.NOT_REACHED);
     }
     ledgers.endInAgreement();
   }
 
-  private void torment(int maxRaftState, String title) throws InterruptedException {
+  private void changeLeadersWhileCallsWait(int maxRaftState, String title)
+      throws InterruptedException {
     LedgerCluster ledgers = new LedgerCluster(rsm(), maxRaftState, title);
     for (int _ : Rounds.upTo(ROUNDS)) {
       injectRandomFault(ledgers);
@@ -70,24 +73,24 @@ public class TortureRsmTest {
   }
 
   private static void injectRandomFault(LedgerCluster ledgers) throws InterruptedException {
+    Random random = ledgers.random();
     int leader = ledgers.awaitLeader();
-    switch (ledgers.random().nextInt(4)) {
+    switch (random.nextInt(4)) {
       case 0 -> overtake(ledgers, leader);
       case 1 -> overtakeAndBringBack(ledgers, leader);
       case 2 -> crashAtAMoment(ledgers, leader);
       default -> restartAll(ledgers, leader);
     }
-    ledgers.servers().all().stream()
-        .filter(server -> !ledgers.servers().isRunning(server))
-        .forEach(ledgers.servers()::start);
-    ledgers.servers().connectAll();
+    ledgers.restartCrashed();
+    ledgers.connectAll();
     ledgers.checkAllReturn();
   }
 
   private static void submitSome(LedgerCluster ledgers, int server) throws InterruptedException {
-    for (int left = 1 + ledgers.random().nextInt(5); left > 0; left--) {
+    Random random = ledgers.random();
+    for (int left = 1 + random.nextInt(5); left > 0; left--) {
       ledgers.submit(server);
-      if (ledgers.random().nextInt(3) == 0) {
+      if (random.nextInt(3) == 0) {
         Thread.sleep(1);
       }
     }
@@ -97,11 +100,12 @@ public class TortureRsmTest {
    * Disconnects a leader with waiting calls. The others elect a new leader, which may stay idle.
    */
   private static void overtake(LedgerCluster ledgers, int leader) throws InterruptedException {
+    Random random = ledgers.random();
     submitSome(ledgers, leader);
-    ledgers.servers().disconnect(leader);
+    ledgers.disconnect(leader);
     submitSome(ledgers, leader);
     int next = ledgers.awaitLeader();
-    for (int times = ledgers.random().nextInt(4); times > 0; times--) {
+    for (int times = random.nextInt(4); times > 0; times--) {
       submitSome(ledgers, next);
       Thread.sleep(10);
     }
@@ -112,16 +116,17 @@ public class TortureRsmTest {
    */
   private static void overtakeAndBringBack(LedgerCluster ledgers, int leader)
       throws InterruptedException {
+    Random random = ledgers.random();
     List<Integer> others = ledgers.allBut(leader);
-    ledgers.servers().disconnect(leader);
+    ledgers.disconnect(leader);
     submitSome(ledgers, leader);
     int next = ledgers.awaitLeader();
-    if (ledgers.random().nextInt(2) == 0) {
+    if (random.nextInt(2) == 0) {
       submitSome(ledgers, next);
       Thread.sleep(20);
     }
-    ledgers.servers().connectAll();
-    Thread.sleep(ledgers.random().nextInt(60));
+    ledgers.connectAll();
+    Thread.sleep(random.nextInt(60));
     if (ledgers.makeLeader(leader)) {
       submitSome(ledgers, leader);
       submitSome(ledgers, others.getFirst());
@@ -131,26 +136,27 @@ public class TortureRsmTest {
 
   private static void crashAtAMoment(LedgerCluster ledgers, int leader)
       throws InterruptedException {
-    Moment moment = List.of(Moment.values()).get(ledgers.random().nextInt(3));
-    int nth = 1 + ledgers.random().nextInt(6);
-    boolean allCrash = ledgers.random().nextBoolean();
-    Watch watch = ledgers.cluster().run().crashPoints().watch(ledgers.servers().all(), moment, nth);
+    Random random = ledgers.random();
+    Moment moment = List.of(Moment.values()).get(random.nextInt(3));
+    int nth = 1 + random.nextInt(6);
+    boolean allCrash = random.nextBoolean();
+    Watch watch = ledgers.watchFor(ledgers.allServers(), moment, nth);
     submitSome(ledgers, leader);
     watch.await(
         HEARTBEAT,
         server -> {
           if (allCrash) {
-            ledgers.servers().crashAll();
+            ledgers.crashAll();
           } else {
-            ledgers.servers().crash(server);
+            ledgers.crash(server);
           }
         });
   }
 
   private static void restartAll(LedgerCluster ledgers, int leader) throws InterruptedException {
+    Random random = ledgers.random();
     submitSome(ledgers, leader);
-    Thread.sleep(ledgers.random().nextInt(20));
-    ledgers.servers().crashAll();
-    ledgers.servers().startAll();
+    Thread.sleep(random.nextInt(20));
+    ledgers.restartAll();
   }
 }

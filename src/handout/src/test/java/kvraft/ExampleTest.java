@@ -28,14 +28,14 @@ class ExampleTest {
   @Test
   void keepsAValueWhenTheLeaderCrashes() {
     KvCluster kv = new KvCluster(server(), clerk(), 3, Net.RELIABLE, /* maxRaftState= */ -1);
-    kv.cluster().begin("Example: the leader crashes");
+    kv.begin("Example: the leader crashes");
     RecordedClerk clerk = kv.makeClerk();
     clerk.putAtLeastOnce("color", "green", /* version= */ 0);
 
-    kv.servers().crash(clerk.leader());
+    kv.crash(clerk.leader());
 
     assertEquals("green", clerk.get("color").value());
     kv.checkHistory(); // is it linearizable?
-    kv.cluster().end();
+    kv.end();
   }
 }

@@ -17,6 +17,7 @@ import labkit.cluster.ClientHistory;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.ServerFactory.Replica;
+import labkit.cluster.clients.Await;
 import labkit.cluster.clients.ClientLoop;
 import labkit.cluster.clients.PutCounts;
 import labkit.cluster.clients.RecordedStore;
@@ -24,6 +25,7 @@ import labkit.cluster.raft.AttackTarget;
 import labkit.cluster.raft.Attacker;
 import labkit.cluster.raft.DiskSizes;
 import labkit.cluster.raft.Guarantees;
+import labkit.cluster.raft.ScenarioSteps;
 import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
 import labrpc.Servers;
@@ -33,7 +35,7 @@ import raft.RaftPeer;
 import raft.RaftState;
 
 /** A replicated key/value service and its clients, for the tests of Labs 4B and 4C. */
-public final class KvCluster implements AttackTarget {
+public final class KvCluster implements AttackTarget, ScenarioSteps {
 
   // CLERK_RETURNS is 10 s by default.
   public static final Duration OPERATION_LIMIT = Requirement.CLERK_RETURNS.limit();
@@ -122,7 +124,7 @@ public final class KvCluster implements AttackTarget {
       throws InterruptedException {
     RecordedClerk clerk = makeClerkConfinedTo(List.of(server));
     CompletableFuture<GetReply> client =
-        cluster.run().fork("client-" + clerk.client(), () -> putAndGet(clerk, commands));
+        inBackground("client-" + clerk.client(), () -> putAndGet(clerk, commands));
     for (long limit = System.nanoTime() + time.toNanos();
         !client.isDone() && System.nanoTime() < limit; ) {
       Thread.sleep(CATCH_UP_POLL_MS);
@@ -158,6 +160,12 @@ public final class KvCluster implements AttackTarget {
     return clerk;
   }
 
+  /** Creates a clerk whose network the test can disrupt, apart from everyone else's. */
+  public LossyClerk makeLossyClerk() {
+    ClientConnections connections = makeConnections();
+    return new LossyClerk(connections.client(), this, connections, makeClerk(connections), history);
+  }
+
   /** Creates the connections for a new client. */
   public ClientConnections makeConnections() {
     return cluster.makeConnections(clerks.getAndIncrement());
@@ -187,6 +195,31 @@ public final class KvCluster implements AttackTarget {
   }
 
   // ---- checks
+
+  /** Checks that an operation completes in time, now that a majority is available. */
+  public void checkCompletes(CompletableFuture<?> operation) throws InterruptedException {
+    if (!Await.byDeadline(cluster, OPERATION_LIMIT, operation::isDone)) {
+      throw CheckFailedError.fatal(
+          "expected an operation to complete within %d s after a majority was restored, but its"
+              + " clerk is still waiting",
+          OPERATION_LIMIT.toSeconds());
+    }
+  }
+
+  /** Checks that every replica catches up, although no further operation is submitted. */
+  public void checkReplicasCatchUp() throws InterruptedException {
+    Guarantees.checkCatchUp(servers());
+  }
+
+  /** Checks that no server's snapshot is larger than this many bytes. */
+  public void checkSnapshotsFitIn(int bytes) {
+    int size = snapshotSize();
+    if (size > bytes) {
+      CheckFailedError.fatal(
+          "snapshot too large (%d > %d)%s",
+          size, bytes, DiskSizes.ofLargeSnapshots(servers(), bytes));
+    }
+  }
 
   /** Checks that the history of all clients so far is linearizable. */
   public void checkHistory() {

@@ -85,12 +85,12 @@ public final class KvSetup {
   public void runWorkload() throws InterruptedException, ExecutionException {
     KvCluster kv = startOn(Workload.net(troubles));
     new Workload(kv, clients, keys, troubles).run();
-    kv.cluster().end();
+    kv.end();
   }
 
   private KvCluster startOn(Net net) {
     KvCluster kv = new KvCluster(server, clerk, servers, net, maxRaftState);
-    kv.cluster().begin(title(troubles));
+    kv.begin(title(troubles));
     return kv;
   }
 

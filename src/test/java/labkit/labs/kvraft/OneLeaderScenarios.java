@@ -52,42 +52,41 @@ public final class OneLeaderScenarios {
       KvService.Factory servers, KvClerk.Factory clerks, int maxRaftState, String title)
       throws InterruptedException {
     KvCluster kv = new KvCluster(servers, clerks, 3, Net.RELIABLE, maxRaftState);
-    kv.cluster().begin(title);
+    kv.begin(title);
     tryAll(kv, OneLeaderScenarios::checkVersions);
     new EdgeCases(kv.makeClerk()).write();
-    if (kv.cluster().isSimulated()) { // otherwise each clerk may need a JVM
+    if (kv.isSimulated()) { // otherwise each clerk may need a JVM
       ManyClerks.write(kv::makeClerk);
     }
     kv.checkHistory();
-    kv.cluster().end();
+    kv.end();
   }
 
   public static void checkVersionsAfterSnapshots(
       KvService.Factory servers, KvClerk.Factory clerks, int maxRaftState, String title)
       throws InterruptedException {
     KvCluster kv = new KvCluster(servers, clerks, 3, Net.RELIABLE, maxRaftState);
-    kv.cluster().begin(title);
+    kv.begin(title);
     tryAll(kv, OneLeaderScenarios::fill);
-    kv.servers().crashAll();
-    kv.servers().startAll();
+    kv.restartAll();
     tryAll(kv, OneLeaderScenarios::checkFilled);
     EdgeCases edgeCases = new EdgeCases(kv.makeClerk());
     edgeCases.write();
-    if (kv.cluster().isSimulated()) { // in the grader's audit, every restart would start a JVM
+    if (kv.isSimulated()) { // in the grader's audit, every restart would start a JVM
       edgeCases.checkRestarts(kv.servers(), kv::changeMaxRaftState);
     }
     kv.checkHistory();
-    kv.cluster().end();
+    kv.end();
   }
 
   public static void checkExtremes(
       KvService.Factory servers, KvClerk.Factory clerks, int maxRaftState, String title)
       throws InterruptedException {
     KvCluster kv = new KvCluster(servers, clerks, 3, Net.RELIABLE, maxRaftState);
-    kv.cluster().begin(title);
+    kv.begin(title);
     snapshotAfter(kv, OneLeaderScenarios::fillLog, OneLeaderScenarios::checkEmpty);
     snapshotAfter(kv, OneLeaderScenarios::putHuge, OneLeaderScenarios::checkHuge);
-    kv.cluster().end();
+    kv.end();
   }
 
   /**
@@ -96,17 +95,16 @@ public final class OneLeaderScenarios {
    */
   private static void snapshotAfter(KvCluster kv, Scenario scenario, Scenario check)
       throws InterruptedException {
-    int late = kv.cluster().run().random().nextInt(kv.servers().size());
-    kv.servers().crash(late);
+    int late = kv.random().nextInt(kv.servers().size());
+    kv.crash(late);
     tryAll(kv, scenario);
-    kv.servers().start(late);
-    for (int away : kv.servers().all()) {
-      kv.servers().crash(away);
+    kv.restart(late);
+    for (int away : kv.allServers()) {
+      kv.crash(away);
       tryAll(kv, check);
-      kv.servers().start(away);
+      kv.restart(away);
     }
-    kv.servers().crashAll();
-    kv.servers().startAll();
+    kv.restartAll();
     tryAll(kv, check);
   }
 

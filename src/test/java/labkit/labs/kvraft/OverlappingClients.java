@@ -38,16 +38,16 @@ public final class OverlappingClients {
 
   /** Checks that each server trims its log to this size without waiting for the clients to stop. */
   public void checkLogsTrimmed(int maxBytes) throws InterruptedException, ExecutionException {
-    kv.cluster().run().step(CLIENTS + " clients make overlapping Puts");
+    kv.step(CLIENTS + " clients make overlapping Puts");
     delayReplies(REPLY_DELAY);
     List<CompletableFuture<Long>> clients = new ArrayList<>();
     for (int i = 0; i < CLIENTS; i++) {
       RecordedClerk clerk = kv.makeClerk();
-      clients.add(kv.cluster().run().fork("client-" + clerk.client(), () -> write(clerk)));
+      clients.add(kv.inBackground("client-" + clerk.client(), () -> write(clerk)));
     }
     putsLeft.await();
-    for (int server : kv.servers().all()) {
-      boolean isTrimmed = Await.until(GRACE, () -> kv.servers().raftStateSize(server) <= maxBytes);
+    for (int server : kv.allServers()) {
+      boolean isTrimmed = Await.until(GRACE, () -> kv.raftStateSize(server) <= maxBytes);
       expect(
           isTrimmed,
           "while %d clients kept writing, server %d's Raft state stayed above %d bytes for %d s%s",
@@ -66,7 +66,7 @@ public final class OverlappingClients {
 
   /** Returns the last version of the client's own key. */
   private long write(RecordedClerk clerk) throws InterruptedException {
-    Random random = kv.cluster().run().random();
+    Random random = kv.random();
     long version = 0;
     while (!stop.get()) {
       Thread.sleep(random.nextInt(MAX_PAUSE_MS));
@@ -79,8 +79,8 @@ public final class OverlappingClients {
   }
 
   private void delayReplies(Duration delay) {
-    for (int from : kv.servers().all()) {
-      kv.servers().all().forEach(to -> kv.servers().holdReplies(from, to, delay));
+    for (int from : kv.allServers()) {
+      kv.allServers().forEach(to -> kv.holdReplies(from, to, delay));
     }
   }
 }

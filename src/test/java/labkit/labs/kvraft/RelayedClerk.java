@@ -3,6 +3,8 @@ package labkit.labs.kvraft;
 import static labkit.cluster.Expect.expect;
 
 import kvraft.KvClerk;
+import kvraft.rpc.Err;
+import kvraft.rpc.GetReply;
 import labkit.cluster.ClientConnections;
 import labkit.cluster.clients.ClerkTrials;
 import labkit.cluster.clients.PlannedLosses;
@@ -20,7 +22,7 @@ public record RelayedClerk(
     return new RelayedClerk(kv, clerk, kv.recorded(connections.client(), clerk), losses);
   }
 
-  public ClerkTrials trials() {
+  private ClerkTrials trials() {
     return new ClerkTrials(recorded, losses, kv.makeClerk(), kv::term);
   }
 
@@ -36,5 +38,32 @@ public record RelayedClerk(
         "%s sent the most recent reply, but the clerk's leader() returned %d",
         losses.lastAnswered(),
         leader);
+  }
+
+  /** Checks the result of a Put for each way of losing its messages, and leader() after each. */
+  public void checkPutsWithLostMessages() {
+    trials().checkPuts(this::checkLeader);
+  }
+
+  /** Checks the result of a Get for each way of losing its messages. */
+  public void checkGetsWithLostMessages() {
+    trials().checkGets();
+  }
+
+  public GetReply get(String key) {
+    return recorded.get(key);
+  }
+
+  public Err put(String key, String value, long version) {
+    return recorded.put(key, value, version);
+  }
+
+  /** The server that the clerk believes to be the leader. */
+  public int leader() {
+    return clerk.leader();
+  }
+
+  public int requestsSent() {
+    return losses.requests();
   }
 }

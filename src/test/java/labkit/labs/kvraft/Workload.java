@@ -50,7 +50,7 @@ public final class Workload {
 
   public Workload(KvCluster cluster, int clients, List<String> keys, Set<Trouble> troubles) {
     this.cluster = cluster;
-    this.random = cluster.cluster().run().random();
+    this.random = cluster.random();
     this.clients = clients;
     this.keys = keys;
     this.troubles = troubles.isEmpty() ? Set.of() : EnumSet.copyOf(troubles);
@@ -63,21 +63,20 @@ public final class Workload {
 
   public void run() throws InterruptedException, ExecutionException {
     for (int round = 0; round < ROUNDS; round++) {
-      CompletableFuture<PutCounts> running =
-          cluster.cluster().run().fork("clients", this::runClients);
+      CompletableFuture<PutCounts> running = cluster.inBackground("clients", this::runClients);
       if (troubles.contains(Trouble.PARTITIONS)) {
         partitionUntilDone(running);
       }
       puts = running.get();
       cluster.checkHistory();
       if (troubles.contains(Trouble.PARTITIONS)) {
-        cluster.servers().connectAll();
+        cluster.connectAll();
         Thread.sleep(ELECTION);
       }
       if (troubles.contains(Trouble.CRASHES)) {
-        cluster.servers().crashAll();
+        cluster.crashAll();
         Thread.sleep(ELECTION);
-        cluster.servers().startAll();
+        cluster.startAll();
       }
       cluster.checkSizes();
     }
@@ -103,7 +102,7 @@ public final class Workload {
     Thread.sleep(Duration.ofSeconds(1));
     AtomicBoolean stop = new AtomicBoolean();
     CompletableFuture<@Nullable Void> partitioner =
-        cluster.cluster().run().fork("partitioner", () -> partition(stop));
+        cluster.inBackground("partitioner", () -> partition(stop));
     clientsRunning.get();
     stop.set(true);
     partitioner.get();
@@ -111,7 +110,7 @@ public final class Workload {
 
   private @Nullable Void partition(AtomicBoolean stop) throws InterruptedException {
     while (!stop.get()) {
-      cluster.servers().partitionAtRandom();
+      cluster.partitionAtRandom();
       Thread.sleep(1000 + random.nextInt(PARTITION_JITTER_MS));
     }
     return null;

@@ -28,7 +28,7 @@ public final class ChurnClients {
     ChurnClients all = new ChurnClients(cluster);
     for (int i = 0; i < count; i++) {
       int me = i;
-      all.clients.add(cluster.run().fork("client " + me, () -> all.client(me)));
+      all.clients.add(cluster.inBackground("client " + me, () -> all.client(me)));
     }
     return all;
   }

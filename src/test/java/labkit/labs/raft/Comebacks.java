@@ -52,7 +52,7 @@ public final class Comebacks {
     return Await.until(
         TIME_TO_HEAR,
         () ->
-            cluster.servers().all().stream()
+            cluster.allServers().stream()
                     .flatMap(server -> cluster.state(server).stream())
                     .map(RaftState::term)
                     .distinct()

@@ -118,7 +118,7 @@ public final class CommandStream {
           "%d leaders in a row were deposed while a command arrived every %d ms, although they could reach a majority; does each follower keep hearing from a busy leader?",
           newLeaders,
           interval.toMillis());
-      cluster.oneWithRetry(cluster.randomCommand(), cluster.servers().connected().size());
+      cluster.oneWithRetry(cluster.randomCommand(), cluster.connectedServers().size());
       delayReplies(REPLY_DELAY);
       followLeader();
       // Where replies are RPCs too, the network duplicates them. A leader that retries on each
@@ -137,17 +137,17 @@ public final class CommandStream {
   private void followLeader() throws InterruptedException {
     leader = torture.awaitLeader();
     term = cluster.term(leader);
-    cluster.run().step("S%d gets a command every %d ms".formatted(leader, interval.toMillis()));
+    cluster.step("S%d gets a command every %d ms".formatted(leader, interval.toMillis()));
   }
 
   /** A disconnected server's elections do not count. */
   private boolean hasNewerTerm() {
-    return cluster.servers().connected().stream().anyMatch(server -> cluster.term(server) > term);
+    return cluster.connectedServers().stream().anyMatch(server -> cluster.term(server) > term);
   }
 
   private void delayReplies(Duration delay) {
-    for (int from : cluster.servers().all()) {
-      cluster.servers().all().forEach(to -> cluster.servers().holdReplies(from, to, delay));
+    for (int from : cluster.allServers()) {
+      cluster.allServers().forEach(to -> cluster.holdReplies(from, to, delay));
     }
   }
 
@@ -189,14 +189,14 @@ public final class CommandStream {
   }
 
   private int leastApplied() {
-    return cluster.servers().connected().stream()
+    return cluster.connectedServers().stream()
         .mapToInt(cluster.servers()::applied)
         .min()
         .orElseThrow();
   }
 
   private void checkEachServer(Duration deadline, String when) {
-    for (int server : cluster.servers().connected()) {
+    for (int server : cluster.connectedServers()) {
       int index = cluster.servers().applied(server);
       if (index > applied[server] || index >= lastIndex) {
         applied[server] = index;

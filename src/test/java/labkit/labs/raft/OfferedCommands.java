@@ -23,7 +23,7 @@ public final class OfferedCommands {
   public void offer(int server, String command) {
     offered.add(
         new Offered(
-            server, command, cluster.run().fork("offer", () -> cluster.start(server, command))));
+            server, command, cluster.inBackground("offer", () -> cluster.start(server, command))));
   }
 
   /** With all servers connected, describes a command that is not at the index that it was given. */

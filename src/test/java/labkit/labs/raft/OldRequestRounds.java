@@ -27,7 +27,7 @@ public final class OldRequestRounds {
 
   /** Runs the rounds on a cluster of three servers. */
   public static void run(RaftCluster cluster) throws InterruptedException {
-    cluster.servers().keepOldRequests();
+    cluster.keepOldRequests();
     OldRequestRounds rounds = new OldRequestRounds(cluster);
     for (int round = 0; round < ROUNDS && rounds.torture.isTimeLeft(); round++) {
       rounds.round();
@@ -66,7 +66,7 @@ public final class OldRequestRounds {
 
   private void bringOldRequests(int server) throws InterruptedException {
     for (int left = torture.between(0, 4); left > 0; left--) {
-      cluster.servers().bringOldRequest(server);
+      cluster.redeliverOldRequest(server);
       torture.pauseUpTo(2);
     }
   }

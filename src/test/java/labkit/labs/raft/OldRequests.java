@@ -53,7 +53,7 @@ public final class OldRequests {
     for (Request it : stale) {
       cluster.network().arrivesLate(it.endName(), it.server(), it.method(), it.bytes());
     }
-    return cluster.servers().connected().stream()
+    return cluster.connectedServers().stream()
         .anyMatch(it -> cluster.state(it).filter(RaftState::isLeader).isPresent());
   }
 }

@@ -45,7 +45,7 @@ public final class SnapshotRounds {
       cluster.oneWithRetry(cluster.randomCommand(), what == Victim.STAYS ? 3 : 2);
 
       // Is the log trimmed, and does the server that was away catch up?
-      int size = cluster.servers().raftStateSize();
+      int size = cluster.raftStateSize();
       if (size >= MAX_LOG_BYTES) {
         throw new AssertionError(
             "Log size too large (%d bytes, the limit is %d)%s"

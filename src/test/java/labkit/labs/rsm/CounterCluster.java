@@ -1,12 +1,16 @@
 package labkit.labs.rsm;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -15,6 +19,8 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.ServerFactory.Replica;
+import labkit.cluster.raft.DiskSizes;
+import labkit.cluster.raft.ScenarioSteps;
 import labkit.labs.rsm.Counter.Inc;
 import labkit.labs.rsm.Counter.IncRep;
 import labkit.labs.rsm.Counter.Null;
@@ -31,7 +37,7 @@ import rsm.SubmitResult;
 import rsm.SubmitResult.Done;
 
 /** Three replicas of a {@link Counter}, for the RSM tests. */
-public final class CounterCluster {
+public final class CounterCluster implements ScenarioSteps {
 
   public static final int SERVERS = 3;
 
@@ -61,6 +67,7 @@ public final class CounterCluster {
     cluster.servers().startAll();
   }
 
+  @Override
   public Cluster cluster() {
     return cluster;
   }
@@ -142,7 +149,7 @@ public final class CounterCluster {
   }
 
   /** Submits an operation that does nothing, if any server will accept it. */
-  public void submitNull() throws InterruptedException {
+  private void submitNull() throws InterruptedException {
     Optional<Done> done =
         submitAny(cluster.servers().all(), server -> submitUnlessCrashed(server, new Null()));
     if (done.isPresent() && !(done.get().value() instanceof NullRep)) {
@@ -198,15 +205,55 @@ public final class CounterCluster {
         : new Increment(0, "\n" + describeWrongReply("Inc", reply));
   }
 
+  /** Increments the counter once on each of this many threads, and waits for all of them. */
+  public void incConcurrently(int threads) throws InterruptedException, ExecutionException {
+    inParallel(threads, _ -> this::inc).get();
+  }
+
+  /** Starts this many clients, each of which submits an operation that does nothing. */
+  public Future<?> submitNullsInBackground(int threads) {
+    return inParallel(
+        threads,
+        _ ->
+            () -> {
+              submitNull();
+              return null;
+            });
+  }
+
+  /**
+   * Waits for clients to give up, which they do after 10 s. It does not matter if one never does,
+   * because only a crash in the test's own JVM can leave it blocked, and a killed process would
+   * not.
+   */
+  public void awaitGivingUp(Future<?> clients) throws InterruptedException, ExecutionException {
+    boolean _ = isDoneWithin(clients, Duration.ofSeconds(11));
+  }
+
+  static boolean isDoneWithin(Future<?> clients, Duration limit)
+      throws InterruptedException, ExecutionException {
+    try {
+      clients.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException _) {
+      return false;
+    }
+  }
+
   /**
    * Runs one task per thread, given the thread's number. The result completes when all are done.
    */
-  public Future<?> inParallel(int threads, IntFunction<Callable<?>> taskOf) {
+  Future<?> inParallel(int threads, IntFunction<Callable<?>> taskOf) {
     List<CompletableFuture<?>> all = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
-      all.add(cluster.run().fork("client-" + i, taskOf.apply(i)));
+      all.add(inBackground("client-" + i, taskOf.apply(i)));
     }
     return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
+  }
+
+  /** The time since the run began. Unlike System.nanoTime(), reading it takes no simulated time. */
+  long nowNanos() {
+    return cluster.run().events().nowNanos();
   }
 
   // ---- servers
@@ -224,14 +271,6 @@ public final class CounterCluster {
   private RaftState state(int server) {
     return CheckFailedError.answered(
         member(server).raft.getState(), "getState() on server %d", server);
-  }
-
-  public void crashAll() {
-    cluster.servers().crashAll();
-  }
-
-  public void restartAll() {
-    cluster.servers().startAll();
   }
 
   // ---- checks
@@ -261,8 +300,20 @@ public final class CounterCluster {
       pauseMs = Math.min(2 * pauseMs, LONGEST_POLL_MS);
     }
     throw CheckFailedError.fatal(
-        "only %d of %d servers have the expected counter value, %d: %s",
-        showing(value), servers, value, shown());
+        "expected the counter value %d on %d servers, but %s", value, servers, shown());
+  }
+
+  /** Checks that no server's Raft state is more than twice as large as maxRaftState. */
+  public void checkLogsTrimmed() {
+    int size = raftStateSize();
+    if (size > 2 * maxRaftState) {
+      throw new AssertionError(
+          "logs were not trimmed (%d > 2 * %d)%s"
+              .formatted(
+                  size,
+                  maxRaftState,
+                  DiskSizes.ofLargeStates(cluster.servers(), 2 * maxRaftState)));
+    }
   }
 
   private long showing(int value) {

@@ -21,17 +21,17 @@ public final class InterruptChecks {
   }
 
   public void run() throws InterruptedException {
-    if (!ledgers.cluster().isSimulated()) {
+    if (!ledgers.isSimulated()) {
       return; // a server may be in another process, which an interrupt does not reach
     }
     int leader = ledgers.awaitLeader();
-    ledgers.servers().disconnect(leader);
+    ledgers.disconnect(leader);
     Optional<String> problem = check(leader, /* isAlreadyInterrupted= */ false);
     if (problem.isEmpty()) {
       problem = check(leader, /* isAlreadyInterrupted= */ true);
     }
-    problem.ifPresent(ledgers.cluster().run()::note);
-    ledgers.servers().connectAll();
+    problem.ifPresent(ledgers::note);
+    ledgers.connectAll();
   }
 
   private Optional<String> check(int leader, boolean isAlreadyInterrupted)

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -23,7 +22,10 @@ import labkit.cluster.clients.Await;
 import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.AttackTarget;
 import labkit.cluster.raft.Attacker;
+import labkit.cluster.raft.DiskSizes;
 import labkit.cluster.raft.Guarantees;
+import labkit.cluster.raft.HighTerms;
+import labkit.cluster.raft.ScenarioSteps;
 import labkit.labs.rsm.LedgerSubmits.Waiting;
 import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
@@ -39,7 +41,7 @@ import rsm.SubmitResult.Done;
  * Replicas of a {@link Ledger}, three by default. {@link LedgerSubmits} checks the result of every
  * submit() call.
  */
-public final class LedgerCluster implements AttackTarget {
+public final class LedgerCluster implements AttackTarget, ScenarioSteps {
 
   public static final int SERVERS = 3;
 
@@ -108,16 +110,22 @@ public final class LedgerCluster implements AttackTarget {
     return killed.contains(member);
   }
 
-  public Random random() {
-    return cluster.run().random();
-  }
-
   /** All servers except the given ones, in random order. */
   public List<Integer> allBut(Integer... some) {
     List<Integer> others = new ArrayList<>(servers().all());
     others.removeAll(List.of(some));
     Collections.shuffle(others, random());
     return others;
+  }
+
+  /** A random server other than this one. */
+  public int anyBut(int server) {
+    return allBut(server).getFirst();
+  }
+
+  /** Restarts the servers that are not running. */
+  public void restartCrashed() {
+    allServers().stream().filter(server -> !isRunning(server)).forEach(servers()::start);
   }
 
   // ---- leaders
@@ -184,7 +192,17 @@ public final class LedgerCluster implements AttackTarget {
     return submits.submit(server, Supplier::get);
   }
 
-  /** The same, except to a leader with a long backlog, because the lab demands no throughput. */
+  /** Submits this many operations to a server at once. */
+  public void submitMany(int server, int count) {
+    for (int i = 0; i < count; i++) {
+      submit(server);
+    }
+  }
+
+  /**
+   * Like {@link #submit}, except to a leader with a long backlog, because the lab demands no
+   * throughput.
+   */
   public void submitUnlessBusy(int server) {
     if (submits.countPendingCalls(server) < MAX_BACKLOG
         || isKilled(member(server))
@@ -201,9 +219,9 @@ public final class LedgerCluster implements AttackTarget {
     submits.submit(server, wrapper);
   }
 
-  /** Submits an operation to a server that has been shut down. This call must return too. */
-  public void submitAfterKill(int server) {
-    submits.submitAfterKill(server);
+  /** Submits an operation to each server after {@link #killAll}. These calls must return too. */
+  public void submitToAllAfterKill() {
+    allServers().forEach(submits::submitAfterKill);
   }
 
   /** From now on, judges each WrongLeader from a leader; see {@link RefusalChecks}. */
@@ -330,6 +348,31 @@ public final class LedgerCluster implements AttackTarget {
     return book.placeOf(number) > 0;
   }
 
+  /** Waits until all of these operations have been executed. Returns false on timeout. */
+  public boolean awaitExecution(List<Integer> numbers, Duration limit) throws InterruptedException {
+    return Await.until(limit, () -> numbers.stream().allMatch(this::isExecuted));
+  }
+
+  /** Waits until a submit() call has returned, with any result. Returns false on timeout. */
+  public boolean awaitReturn(int number, Duration limit) throws InterruptedException {
+    return Await.until(limit, () -> answerOf(number).isPresent());
+  }
+
+  /** Makes elections fail until the term exceeds 127. Returns false if it does not get that far. */
+  public boolean reachHighTerms() throws InterruptedException {
+    return HighTerms.reach(servers(), this::newestTerm);
+  }
+
+  /** Checks that every server's Raft state soon shrinks to twice maxRaftState or less. */
+  public void checkLogsTrimmed() throws InterruptedException {
+    int limit = MAX_OVERSHOOT * maxRaftState;
+    if (!Await.until(Duration.ofSeconds(5), () -> raftStateSize() <= limit)) {
+      CheckFailedError.fatal(
+          "logs were not trimmed (%d > 2 * %d)%s",
+          raftStateSize(), maxRaftState, DiskSizes.ofLargeStates(servers(), limit));
+    }
+  }
+
   /** With all servers connected, checks that every submit() call returns soon, with any result. */
   public void checkAllReturn() throws InterruptedException {
     submits.checkAllReturn();
@@ -342,10 +385,8 @@ public final class LedgerCluster implements AttackTarget {
   /** Heals all faults, and checks that the service recovers. */
   @Override
   public void agree() throws InterruptedException {
-    servers().all().stream()
-        .filter(server -> !servers().isRunning(server))
-        .forEach(servers()::start);
-    servers().connectAll();
+    restartCrashed();
+    connectAll();
     try (CalmPeriod _ = CalmPeriod.begin()) {
       for (int tries = 1; !agreeInOneTerm(); tries++) {
         if (tries == MAX_LEADERS) {
@@ -371,7 +412,7 @@ public final class LedgerCluster implements AttackTarget {
     boolean agree = Await.until(Requirement.REPLICAS_EXECUTE.limit(), () -> allHave(book.size()));
     if (!agree && newestTerm() == term) {
       throw CheckFailedError.fatal(
-          "%d operations were executed, but %s later %s",
+          "expected every replica to execute all %d operations within %s, but %s",
           book.size(),
           Requirement.REPLICAS_EXECUTE.describeLimit(),
           servers().all().stream()

@@ -116,7 +116,7 @@ class HandoutTest {
   void hasFewFiles() {
     assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("scripts"))
-        .hasSizeLessThanOrEqualTo(165);
+        .hasSizeLessThanOrEqualTo(170);
   }
 
   @Test

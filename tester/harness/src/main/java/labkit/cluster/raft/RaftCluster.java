@@ -29,7 +29,7 @@ import raft.RaftState;
  * crash or disconnect servers.
  */
 @API(status = MAINTAINED)
-public final class RaftCluster extends RaftServers implements AttackTarget {
+public final class RaftCluster extends RaftServers implements AttackTarget, ScenarioSteps {
 
   /** A generous bound on the time that an election takes. The tests sleep for multiples of it. */
   public static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
@@ -113,15 +113,6 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
         factory,
         (server, index) -> (index + 1 + server) % interval == 0,
         server -> server == slowServer ? commandDelay : Duration.ZERO);
-  }
-
-  /** Starts the test by printing its title. */
-  public void begin(String title) {
-    cluster().begin(title);
-  }
-
-  public void end() {
-    cluster().end();
   }
 
   // ---- leaders and terms

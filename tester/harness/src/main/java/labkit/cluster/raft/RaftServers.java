@@ -3,7 +3,6 @@ package labkit.cluster.raft;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
@@ -12,7 +11,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster;
 import labkit.cluster.ProcessMode;
@@ -41,7 +39,7 @@ import raft.StartResult;
  * The servers of a {@link RaftCluster}, and a test's methods to control and query them. A query
  * treats a server as not running if it is paused, or crashes during the call.
  */
-abstract class RaftServers {
+abstract class RaftServers implements ScenarioSteps {
 
   private final RaftPeer.Factory factory;
   private final SnapshotPlan snapshotPlan;
@@ -81,16 +79,13 @@ abstract class RaftServers {
     return new ServerFactory.Replica(List.of(Service.of("Raft", raft)), raft, raft::kill);
   }
 
+  @Override
   public Cluster cluster() {
     return cluster;
   }
 
   public TestRun run() {
     return cluster.run();
-  }
-
-  public Random random() {
-    return run().random();
   }
 
   public Integer randomCommand() {
@@ -133,6 +128,11 @@ abstract class RaftServers {
         observer.readState(server, raft(server)), "getState() on server %d", server);
   }
 
+  /** Whether a server is running and claims to be the leader. */
+  public boolean leads(int server) {
+    return state(server).filter(RaftState::isLeader).isPresent();
+  }
+
   public int term(int server) {
     return state(server).orElseThrow().term();
   }
@@ -173,33 +173,9 @@ abstract class RaftServers {
     return result;
   }
 
-  /** Cuts servers off from all the others. They keep running. */
-  public void disconnect(int... serverNumbers) {
-    IntStream.of(serverNumbers).forEach(servers()::disconnect);
-  }
-
-  public void disconnectAll() {
-    servers().all().forEach(servers()::disconnect);
-  }
-
-  /** Connects these servers to every server that is already connected. */
-  public void connect(int... serverNumbers) {
-    IntStream.of(serverNumbers).forEach(servers()::connect);
-  }
-
-  public void crash(int... serverNumbers) {
-    IntStream.of(serverNumbers).forEach(servers()::crash);
-  }
-
-  /** Restarts crashed servers from their disks, and connects them. */
-  public void restart(int... serverNumbers) {
-    IntStream.of(serverNumbers).forEach(servers()::start);
-  }
-
-  /** Crashes all servers, and only then restarts them. */
-  public void restartAll() {
-    servers().crashAll();
-    servers().startAll();
+  /** Lets a test of Part 3A or 3B restart servers, although they need not persist anything yet. */
+  public void markPersistenceOptional() {
+    run().events().markPersistenceOptional();
   }
 
   // ---- commands

@@ -3,6 +3,7 @@ package labkit.cluster.raft;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -11,6 +12,7 @@ import org.apiguardian.api.API;
 
 /** Marks a test class that can run a scenario script supplied by the user. */
 @API(status = MAINTAINED)
+@Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface RunsScripts {

@@ -1,6 +1,8 @@
 /**
  * Groups of servers that run Raft, and the actions that tests and scripts perform on them.
  *
+ * <p>{@link labkit.cluster.raft.ScenarioSteps} has the steps that the labs' tests share.
+ *
  * <p>Lab 3's cluster: {@link labkit.cluster.raft.RaftCluster}, which a test creates; {@link
  * labkit.cluster.raft.RaftService}, a simple service that runs on each Raft peer; and {@link
  * labkit.cluster.raft.AppliedLog}, which compares what the servers apply.
@@ -11,9 +13,8 @@
  *
  * <p>Scripts: {@link labkit.cluster.raft.ScriptPlay} runs a script, and {@link
  * labkit.cluster.raft.ServerActions} and similar classes execute the lines that the labs have in
- * common. Each lab's {@code ScriptTest} calls them. They delegate to {@link
- * labkit.cluster.scripts}, as {@link labkit.cluster.raft.Guarantees} does to {@link
- * labkit.cluster.guarantees}.
+ * common. Each lab's script player calls them. They delegate to {@link labkit.cluster.scripts}, as
+ * {@link labkit.cluster.raft.Guarantees} does to {@link labkit.cluster.guarantees}.
  */
 @NullMarked
 package labkit.cluster.raft;
