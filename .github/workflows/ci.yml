@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, test, designs, examples]
+        stage: [lint, 'test:modules', 'test:runner', 'test:mutants', 'test:handout', 'test:course', designs, examples]
     runs-on: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'macos-latest' || 'ubuntu-24.04' }}
     timeout-minutes: 90
     steps:

@@ -51,7 +51,7 @@ more-seeds:
 # Each prefix is a Maven profile. TEST=VariablesTest runs one class, and MODULE=checker one module and what it needs.
 TEST :=
 MODULE :=
-SUITE = $(if $(TEST),-Dtest='$(TEST)'$(if $(SAMPLE), $(AS_IN_CI)),$(patsubst %-kit-tests,-P%,$(filter %-kit-tests,$@)))
+SELECTION = $(if $(TEST),-Dtest='$(TEST)'$(if $(SAMPLE), $(AS_IN_CI)),$(patsubst %-kit-tests,-P%,$(filter %-kit-tests,$@)))
 # The commit chooses the cases of @Sampled tests that CI runs. SAMPLE=COMMIT repeats that commit's choice, and with TEST
 # it runs only what CI would.
 SAMPLE :=
@@ -61,7 +61,7 @@ IS_SAMPLE = $(if $(TEST),$(SAMPLE),$(filter long-kit-tests ci-kit-tests,$@))
 kit-tests long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests:
 	@rm -rf target/surefire-reports target/handouts
 	@echo "Building and testing the kit..."
-	@sh build/kit test -T2 $(SUITE) -Dsampled.seed='$(SAMPLE_SEED)' -Dsampled.week='$(WEEK)' \
+	@sh build/kit test -T2 $(SELECTION) -Dsampled.seed='$(SAMPLE_SEED)' -Dsampled.week='$(WEEK)' \
 	  $(MODULE:%=-pl tester/% -am) -Dmaven.test.failure.ignore --fail-at-end test; \
 	  sh tester/tools/test-results $$? $(if $(IS_SAMPLE),'$(SAMPLE_SEED)')
 
@@ -70,11 +70,21 @@ long-kit-tests ci-kit-tests soak-kit-tests all-kit-tests: jvm-caches
 jvm-caches: target/kit.jar
 	@$(BRIEF_JAVA) labkit.command.LabCommand record-caches
 
+# SUITE=handout limits ci-kit-tests to one suite; see tester/tools/suites. Naming the classes would lift CI's limits, so
+# they are set again.
+SUITE :=
+ifeq ($(SUITE),modules)
+ci-kit-tests: SELECTION = -Pci -pl '!tester/it'
+else ifneq ($(SUITE),)
+SUITE_CLASSES = $(or $(shell sh tester/tools/suites classes $(SUITE) | paste -s -d , -),$(error Unknown suite $(SUITE)))
+ci-kit-tests: SELECTION = $(AS_IN_CI) -Dtest.timeout=20m -Dtest='$(SUITE_CLASSES)'
+endif
+
 # SHARD=2/4 runs every fourth class that has weekly tests, starting with the second.
 SHARD :=
 ifneq ($(SHARD),)
 SOAK_CLASSES = $(shell sh tester/tools/soak-classes $(SHARD) | sed 's|.*/src/test/java/||' | paste -s -d , -)
-soak-kit-tests: SUITE = -Dsuite='soak | sampled' -Dsampled.cases=rest -Dtest='$(or $(TEST),$(SOAK_CLASSES))'
+soak-kit-tests: SELECTION = -Dsuite='soak | sampled' -Dsampled.cases=rest -Dtest='$(or $(TEST),$(SOAK_CLASSES))'
 endif
 
 # Solutions in other styles show that the kit does not depend on the reference's. `make test` omits them.

@@ -27,7 +27,9 @@ class CiScriptTest {
 
   @BeforeEach
   void writeProject() throws IOException {
-    write(".ci/run", Files.readString(Path.of(".ci/run")));
+    for (String script : List.of(".ci/run", "tester/tools/suites")) {
+      write(script, Files.readString(Path.of(script)));
+    }
     for (String idle : List.of("tester/tools/browser", "build/box", "tester/junit/try-project")) {
       write(idle, "");
     }
@@ -48,6 +50,21 @@ class CiScriptTest {
   void aStageThatFailsInTheBackgroundFailsTheRunUntilItPasses() throws Exception {
     assertThat(run("FAILS=lint", "").status()).isEqualTo(1);
     assertThat(run("", "").status()).isZero();
+  }
+
+  @Test
+  void runsASuiteByItsName() throws Exception {
+    assertThat(run("", "test:modules test:course").status()).isZero();
+    assertThat(Files.readAllLines(folder.resolve("calls")))
+        .endsWith("-k LONG=1 SUITE=modules test smoke", "SUITE=course ci-kit-tests");
+  }
+
+  @Test
+  void listsTheSuitesIfOneIsUnknown() throws Exception {
+    ShellCommand.Result refused = run("", "test:cours");
+
+    assertThat(refused.status()).isEqualTo(2);
+    assertThat(refused.text()).contains("test:cours;", " course").hasLineCount(1);
   }
 
   private ShellCommand.Result run(String variables, String stages) throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.files.FileTree;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +121,26 @@ class MakefileTest {
         .contains("-Dsampled.cases=sample -Dsampled.seed=1f2e3d4");
     assertThat(ShellCommand.runIn(folder, "make TEST=RunsTest kit-tests").text())
         .doesNotContain("-Dsampled.cases", "SAMPLE=");
+  }
+
+  @Test
+  void aSuiteSelectsItsClassesWithCisLimits() throws Exception {
+    copyMakefiles();
+    Files.copy(Path.of("tester/tools/suites"), folder.resolve("tester/tools/suites"));
+    Files.writeString(folder.resolve("build/kit"), "echo \"$*\"");
+    for (String test : List.of("semester/ATest", "semester/more/BTest", "handout/CTest")) {
+      Files.createFile(
+          FileTree.withParents(folder.resolve("tester/it/src/test/java/" + test + ".java")));
+    }
+
+    assertThat(ShellCommand.runIn(folder, "make SUITE=course ci-kit-tests").text())
+        .contains("-Dsuite=!soak -Dsampled.cases=sample")
+        .contains("-Dtest=semester/ATest.java,semester/more/BTest.java ");
+    assertThat(ShellCommand.runIn(folder, "make SUITE=modules ci-kit-tests").text())
+        .contains("-Pci -pl !tester/it ");
+    assertThat(ShellCommand.runIn(folder, "make SUITE=cours ci-kit-tests").text())
+        .contains("Unknown suite cours")
+        .doesNotContain("-Dsampled");
   }
 
   @Test

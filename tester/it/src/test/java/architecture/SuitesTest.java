@@ -12,12 +12,14 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.files.FileTree;
+import labkit.runner.ShellCommand;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The weekly suite is only more of what CI runs. This reads the sources, because no class path has
- * every module's tests.
+ * CI's suites cover every test once, and the weekly suite is only more of what they run. This reads
+ * the sources, because no class path has every module's tests.
  */
 class SuitesTest {
 
@@ -68,6 +70,56 @@ class SuitesTest {
       tests.add(name, Files.readString(file));
     }
     return tests;
+  }
+
+  private static List<String> suites(String arguments) throws Exception {
+    ShellCommand.Result printed = ShellCommand.run("sh tester/tools/suites " + arguments);
+    assertThat(printed.status()).as(printed.text()).isZero();
+    return printed.text().lines().toList();
+  }
+
+  @Test
+  void everyIntegrationTestIsInExactlyOneSuite() throws Exception {
+    Path root = Path.of("tester/it/src/test/java");
+    List<String> listed = new ArrayList<>();
+    for (String suite : suites("names")) {
+      listed.addAll(suites("classes " + suite));
+    }
+
+    // Surefire also runs classes with these other names.
+    assertThat(FileTree.files(root))
+        .map(file -> root.relativize(file).toString())
+        .filteredOn(file -> file.matches("(.*/)?(Test\\w*|\\w*(Test|Tests|TestCase))\\.java"))
+        .as("a new package needs a suite in tester/tools/suites")
+        .containsExactlyInAnyOrderElementsOf(listed);
+  }
+
+  @Test
+  void everySuiteIsAJobOnGitHub() throws Exception {
+    assertThat(suites("names"))
+        .isNotEmpty()
+        .allSatisfy(suite ->
+            assertThat(Path.of(".github/workflows/ci.yml"))
+                .content()
+                .contains("'test:" + suite + "'"));
+  }
+
+  @Test
+  void addsUpEachSuitesCpuTime(@TempDir Path folder) throws Exception {
+    Path log =
+        Files.writeString(
+            folder.resolve("cpu-times.txt"),
+            """
+            2.25 cli labkit.runner.FlagsTest
+            10.50 it labkit.runner.MainTest
+            20.50 it labkit.runner.MainTest
+            7.00 it labkit.course.reports.ClassReportTest
+            """);
+
+    assertThat(suites("times '%s'".formatted(log)))
+        .singleElement()
+        .asString()
+        .contains("modules 2 s, runner 31 s, course 7 s");
   }
 
   @Test
