@@ -1,12 +1,9 @@
 package labkit.runner;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import labkit.UsageException;
-import labkit.execution.TestMethod;
 import labkit.sandbox.MachineException;
 import labkit.workers.Worker;
 
@@ -61,46 +58,11 @@ public final class Main {
    */
   public static int run(Flags flags, Hooks hooks) throws IOException, InterruptedException {
     try {
-      return runTests(flags, hooks);
+      return TestCommand.inOwnProcess(flags).run(hooks);
     } catch (Worker.NotStartedException | MachineException e) {
       System.err.println(e.getMessage());
       // A worker refuses when it cannot run the requested setup.
       return e instanceof Worker.RefusedException ? EXIT_USAGE : EXIT_FAILED;
     }
-  }
-
-  private static int runTests(Flags flags, Hooks hooks)
-      throws Worker.NotStartedException, IOException, InterruptedException {
-    Console console =
-        new Console(
-            new FileOutputStream(FileDescriptor.out),
-            flags.packageName(),
-            flags.json ? Console.Format.JSON : Console.Format.TEXT);
-    Reporter reporter = Reporter.of(flags, console);
-    CommandRuns runs = CommandRuns.of(reporter);
-    RunShutdown shutdown = new RunShutdown(reporter, runs, hooks::beforeExit);
-    runs.boot();
-    int status = hooks.compile();
-    if (status != 0) {
-      return status;
-    }
-    shutdown.installHandlers();
-    Suite suite = runs.findTests();
-    if (flags.listFilter != null) {
-      reporter.printList(
-          suite.selected().stream()
-              .map(TestMethod::name)
-              .filter(flags.listFilter::matches)
-              .toList());
-      return 0;
-    }
-    if (suite.selected().isEmpty() && System.getenv(MAY_SKIP_VARIABLE) != null) {
-      return EXIT_SKIPPED;
-    }
-    reporter.commandStarted(suite);
-    flags.workers().whyNotParallel().ifPresent(reporter::println);
-    shutdown.startTimeout(flags.timeout);
-    runs.runAll(suite);
-    return shutdown.finishNormally();
   }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.engine.Pool;
+import labkit.engine.Reply;
 import labkit.grader.compilation.KitSnapshot;
 import labkit.sandbox.MachineException;
 import org.apache.commons.lang3.function.Failable;

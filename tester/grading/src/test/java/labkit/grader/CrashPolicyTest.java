@@ -1,17 +1,18 @@
 package labkit.grader;
 
-import static labkit.grader.Reply.CRASH;
-import static labkit.grader.Reply.HANG;
-import static labkit.grader.Reply.KILLED;
-import static labkit.grader.Reply.OUT_OF_MEMORY;
-import static labkit.grader.Reply.PASS;
-import static labkit.grader.Reply.SPIN;
+import static labkit.engine.Reply.CRASH;
+import static labkit.engine.Reply.HANG;
+import static labkit.engine.Reply.KILLED;
+import static labkit.engine.Reply.OUT_OF_MEMORY;
+import static labkit.engine.Reply.PASS;
+import static labkit.engine.Reply.SPIN;
 import static labkit.grader.ScriptedMachine.REFERENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import labkit.engine.Reply;
 import labkit.execution.Failure;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.Outcome;

@@ -1,8 +1,8 @@
 package labkit.grader;
 
-import static labkit.grader.Reply.KILLED;
-import static labkit.grader.Reply.OUT_OF_MEMORY;
-import static labkit.grader.Reply.PASS;
+import static labkit.engine.Reply.KILLED;
+import static labkit.engine.Reply.OUT_OF_MEMORY;
+import static labkit.engine.Reply.PASS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import labkit.engine.MemoryBudget;
 import labkit.engine.Pool;
+import labkit.engine.Reply;
 import labkit.engine.RunSource;
 import labkit.engine.Runner;
 import labkit.grader.grades.StoredRun;

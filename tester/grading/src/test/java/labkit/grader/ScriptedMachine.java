@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -18,9 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.engine.Program;
+import labkit.engine.Reply;
+import labkit.engine.ScriptedHost;
 import labkit.files.FileTree;
 import labkit.grader.compilation.KitClasses;
-import labkit.sandbox.InheritedLimits;
 import labkit.sandbox.Isolation;
 import labkit.sandbox.Sandbox;
 import labkit.sandbox.Sandboxes;
@@ -30,15 +30,13 @@ import org.apache.commons.lang3.function.FailableSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine that starts no process. Its workers do what a script says, and its clock moves only
- * while they do. Unless a test says otherwise, everything compiles and every run passes.
+ * A scripted machine for the grader, whose script can tell submissions apart. Unless a test says
+ * otherwise, everything compiles and every run passes.
  */
-public final class ScriptedMachine implements GradingMachine {
+public final class ScriptedMachine extends ScriptedHost implements GradingMachine {
 
   /** The name that {@link Run#submission} has for the reference solution. */
   public static final String REFERENCE = "reference";
-
-  static final InheritedLimits NO_LIMITS = new InheritedLimits("", Long.MAX_VALUE, "");
 
   // Hashing the kit would take longer than all the rest of a command. Guarded by itself.
   private static final Map<ProjectLayout, KitClasses> KITS = new HashMap<>();
@@ -53,17 +51,12 @@ public final class ScriptedMachine implements GradingMachine {
   public record Run(
       String submission, Path classes, Task task, boolean isAudit, int worker, int number) {}
 
-  private final ManualClock clock = new ManualClock();
   private final List<Run> runs = new CopyOnWriteArrayList<>();
-  private final List<Process> workers = new CopyOnWriteArrayList<>();
   private volatile Function<Run, Reply> script = _ -> Reply.PASS;
   private volatile Predicate<String> canStart = _ -> true;
   private volatile FailableSupplier<Sandbox, IOException> tools = Sandboxes::acceptingEverything;
   private volatile @Nullable KitClasses changedKit;
-  private volatile double shareOfCore = 1;
   private final AtomicBoolean killsNextAudit = new AtomicBoolean();
-  private volatile int cores = 2;
-  private volatile long memoryMb = 16_384;
 
   /** The script runs on the grader's threads. */
   public void replyWith(Function<Run, Reply> newScript) {
@@ -89,11 +82,6 @@ public final class ScriptedMachine implements GradingMachine {
     tools = newTools;
   }
 
-  public void resize(int newCores, long newMemoryMb) {
-    cores = newCores;
-    memoryMb = newMemoryMb;
-  }
-
   /** Acts as if someone had edited one test. The changed kit goes into a new folder. */
   public void changeTest(String test, Path folder) throws IOException {
     KitClasses kit = openKit(ProjectLayout.CURRENT);
@@ -116,22 +104,9 @@ public final class ScriptedMachine implements GradingMachine {
             kit.snapshot());
   }
 
-  public void overload() {
-    shareOfCore = 0.01;
-  }
-
-  /** Suspends the whole machine for a while. */
-  public void stall(Duration time) {
-    clock.stall(time);
-  }
-
   /** Every request so far. */
   public List<Run> runs() {
     return List.copyOf(runs);
-  }
-
-  public long runningWorkers() {
-    return workers.stream().filter(Process::isAlive).count();
   }
 
   @Override
@@ -157,16 +132,15 @@ public final class ScriptedMachine implements GradingMachine {
     String submission =
         compiled.map(it -> it.getName(it.getNameCount() - 3).toString()).orElse(REFERENCE);
     Path classes = compiled.orElse(Path.of(REFERENCE));
-    int worker = workers.size() + 1;
+    int worker = startedWorkers() + 1;
     Process process =
-        new ScriptedProcess(
-            clock,
+        startScripted(
+            List.of(),
             (task, number) -> {
               Run run = new Run(submission, classes, task, isAudit, worker, number);
               runs.add(run);
               return script.apply(run);
             });
-    workers.add(process);
     if (!canStart.test(submission)) {
       process.destroy();
     }
@@ -189,45 +163,5 @@ public final class ScriptedMachine implements GradingMachine {
   @Override
   public Sandbox openToolSandbox(Isolation isolation) throws IOException {
     return tools.get();
-  }
-
-  @Override
-  public int cores() {
-    return cores;
-  }
-
-  @Override
-  public long memoryMb() {
-    return memoryMb;
-  }
-
-  @Override
-  public InheritedLimits limits() {
-    return NO_LIMITS;
-  }
-
-  @Override
-  public Duration now() {
-    return clock.now();
-  }
-
-  @Override
-  public Duration stalledTime() {
-    return clock.stalledTime();
-  }
-
-  @Override
-  public double measureShareOfCore() {
-    return shareOfCore;
-  }
-
-  @Override
-  public Alarm schedule(Duration delay, Runnable action) {
-    return clock.schedule(delay, action);
-  }
-
-  @Override
-  public void scheduleAtUptime(Duration uptime, Runnable action) {
-    clock.scheduleAtUptime(uptime, action);
   }
 }

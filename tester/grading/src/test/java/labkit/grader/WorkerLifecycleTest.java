@@ -1,9 +1,9 @@
 package labkit.grader;
 
-import static labkit.grader.Reply.CRASH;
-import static labkit.grader.Reply.KILLED;
-import static labkit.grader.Reply.PASS;
-import static labkit.grader.Reply.SPIN;
+import static labkit.engine.Reply.CRASH;
+import static labkit.engine.Reply.KILLED;
+import static labkit.engine.Reply.PASS;
+import static labkit.engine.Reply.SPIN;
 import static labkit.grader.ScriptedMachine.REFERENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import labkit.engine.Reply;
 import labkit.grader.grades.StoredRun;
 import labkit.grader.grades.StoredRun.Outcome;
 import labkit.sandbox.InconclusiveException;

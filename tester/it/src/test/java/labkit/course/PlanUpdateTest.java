@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.ProjectLayout;
 import labkit.course.GradeCommand.Output;
-import labkit.grader.Reply;
+import labkit.engine.Reply;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.DefaultPlan;
 import labkit.grader.grades.Plan;

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.ProjectLayout;
-import labkit.grader.Reply;
+import labkit.engine.Reply;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;

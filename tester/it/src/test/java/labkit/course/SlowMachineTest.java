@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import labkit.course.GradeCommand.Output;
-import labkit.grader.Reply;
+import labkit.engine.Reply;
 import labkit.grader.ScriptedMachine;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;

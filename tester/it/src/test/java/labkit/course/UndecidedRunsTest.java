@@ -2,7 +2,7 @@ package labkit.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import labkit.grader.Reply;
+import labkit.engine.Reply;
 import labkit.grader.grades.SubmissionResult.Status;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

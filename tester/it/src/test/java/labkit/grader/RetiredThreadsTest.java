@@ -11,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import labkit.engine.MemoryBudget;
 import labkit.engine.Pool;
+import labkit.engine.Reply;
 import labkit.engine.Runner;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.RunLimits;

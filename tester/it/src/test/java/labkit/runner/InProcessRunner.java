@@ -10,15 +10,13 @@ import labkit.ProjectLayout;
 import labkit.workers.Worker;
 
 /**
- * Does what {@link Main} does, but in this JVM, which saves starting one. The tests still run in
- * real workers. It ignores signals, {@code -timeout} and {@code -list}, and does not capture
- * standard error.
+ * Runs a command in this JVM, which saves starting one. The tests still run in real workers. It
+ * ignores signals and {@code -timeout}, and does not capture standard error.
  */
 public final class InProcessRunner {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-  private final Reporter reporter;
-  private final CommandRuns runs;
+  private final TestCommand command;
 
   /**
    * Parses a command line.
@@ -29,20 +27,13 @@ public final class InProcessRunner {
   public InProcessRunner(String classPath, Map<String, String> variables, List<String> arguments) {
     Flags flags =
         Flags.parse(variables, arguments, Launch.of(ProjectLayout.CURRENT, classPath, List.of()));
-    Console.Format format = flags.json ? Console.Format.JSON : Console.Format.TEXT;
-    reporter = Reporter.of(flags, new Console(out, flags.packageName(), format));
-    runs = CommandRuns.of(reporter);
-    runs.simulator.close(); // Main does not simulate a real-time failure either
+    command = TestCommand.embedded(flags, out);
   }
 
   /** Runs the tests, and returns the exit status. */
   public int run() throws IOException, InterruptedException, Worker.NotStartedException {
     try {
-      runs.boot();
-      Suite suite = runs.findTests();
-      reporter.commandStarted(suite);
-      runs.runAll(suite);
-      return new RunShutdown(reporter, runs, () -> {}).finishNormally();
+      return command.run(Main.Hooks.NONE);
     } finally {
       stop();
     }
@@ -50,8 +41,7 @@ public final class InProcessRunner {
 
   /** Kills the workers. Any thread may call this. */
   void stop() {
-    runs.pool.stop();
-    runs.first.stop();
+    command.stopWorkers();
   }
 
   /** What the runner has printed to standard output. */

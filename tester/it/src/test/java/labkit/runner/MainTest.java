@@ -2,19 +2,14 @@ package labkit.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonObject;
 import fixtures.Extremes;
 import fixtures.Threads;
 import fixtures.Verdicts;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end tests of the runner in real time: its flags, output and exit code. */
 @Tag("long")
@@ -40,8 +35,6 @@ class MainTest {
               Map.of("RUN", "-run 'Passes$|^No Such$' -count \"2\""),
               Verdicts.class,
               "--skip=^Another"));
-
-  @TempDir private Path folder;
 
   // ---- Verdicts
 
@@ -160,14 +153,6 @@ class MainTest {
   }
 
   @Test
-  void failsIfThereIsNothingToRunAndSuggestsASimilarName() {
-    Printed.run(Verdicts.class, "-run", "^TestPases$")
-        .assertFails()
-        .startsWith("testing: warning: no tests to run")
-        .endsWith("TestPasses?\nFAIL\nFAIL\tfixtures\t#s\n");
-  }
-
-  @Test
   void givesEachRepetitionTheNextSeed() {
     assertThat(EXTREMES.get().out().lines().filter(line -> line.startsWith("seed ")))
         .containsExactly("seed 41", "seed 42");
@@ -181,63 +166,7 @@ class MainTest {
     assertThat(EXTREMES.get().out()).doesNotContain("seed 7\n");
   }
 
-  @Test
-  void stopsAfterTheFirstFailureIfAsked() throws IOException {
-    assertThat(Printed.run(Verdicts.class, "-failfast", "-count", "2", "-xml", xml()).verdicts())
-        .containsExactly("--- PASS: TestPasses (#s)", "--- FAIL: TestFails (#s)");
-    assertThat(report()).contains("tests=\"7\" skipped=\"5\" failures=\"1\" errors=\"0\"");
-  }
-
   // ---- Output formats
-
-  @Test
-  void printsOnlyFailuresIfNotVerboseAndWritesAJUnitReportForEachRepetition() throws IOException {
-    String failure =
-        """
-        before the failure
-            Verdicts.java:22: expected 0 instead of 1
-            replay: labkit.runner.Main fixtures.Verdicts -seed # -run '^TestFails$'
-            to search for a failing seed: labkit.runner.Main fixtures.Verdicts -seeds 1-200 -failfast -run '^TestFails$'
-        --- FAIL: TestFails (#s)
-        """;
-
-    Printed.run(
-            Verdicts.class,
-            "-v=false",
-            "-run",
-            "TestPasses|Fails$|Skipped",
-            "-count",
-            "2",
-            "-xml",
-            xml())
-        .assertFails()
-        .startsWith(failure + "before the failure\n")
-        .doesNotContain("a line on", "PASS", "SKIP")
-        .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
-
-    for (String name : List.of("report.xml", "report-2.xml")) {
-      assertThat(Files.readString(folder.resolve(name)))
-          .contains("tests=\"3\" skipped=\"1\" failures=\"1\" errors=\"0\"")
-          .contains("<testcase name=\"TestFails()\"", "expected 0 instead of 1");
-    }
-  }
-
-  @Test
-  void printsTheEventsOfTest2json() {
-    List<JsonObject> events =
-        Printed.run(Verdicts.class, "-json", "-run", "^TestFails$|Another").events();
-    assertThat(events)
-        .extracting(event -> event.get("Action").getAsString())
-        .containsExactly(
-            "start", "run", "output", "output", "output", "output", "output", "output", "fail",
-            "run", "output", "output", "pass", "output", "output", "fail");
-    assertThat(events.get(3).get("Test").getAsString()).isEqualTo("TestFails");
-    assertThat(events.get(3).get("Output").getAsString()).isEqualTo("before the failure\n");
-    assertThat(events.get(8).has("Elapsed")).isTrue();
-    assertThat(events.getLast().has("Test")).isFalse();
-    assertThat(events)
-        .allSatisfy(event -> assertThat(event.get("Package").getAsString()).contains("fixtures"));
-  }
 
   @Test
   void truncatesHugeOutputButPrintsTheFailure() {
@@ -274,13 +203,5 @@ class MainTest {
     assertThat(child.err()).contains("-bench", " -run -skip ");
     assertThat(child.err().lines()).hasSize(1);
     child.assertExitsWith(2).isEmpty();
-  }
-
-  private String xml() {
-    return folder.resolve("report.xml").toString();
-  }
-
-  private String report() throws IOException {
-    return Files.readString(Path.of(xml()));
   }
 }

@@ -83,12 +83,12 @@ class OneEngineTest {
             new Launch(
                 ProjectLayout.CURRENT, "make", classPath, false, false, 0, List.of(), machine));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Reporter reporter = Reporter.of(flags, new Console(out, "lab", Console.Format.TEXT));
-    CommandRuns runs = CommandRuns.of(reporter);
-    Suite suite = runs.findTests();
-    reporter.commandStarted(suite);
-    runs.runAll(suite);
-    reporter.commandEnded();
+    TestCommand command = TestCommand.embedded(flags, out);
+    try {
+      assertThat(command.run(Main.Hooks.NONE)).isEqualTo(1);
+    } finally {
+      command.stopWorkers();
+    }
     assertThat(machine.starts).hasValue(2);
     return out.toString(UTF_8);
   }

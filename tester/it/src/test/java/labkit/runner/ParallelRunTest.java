@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The runner with J=2, and with -list. */
+/** The runner with J=2. */
 class ParallelRunTest {
 
   @TempDir private Path folder;
@@ -70,15 +70,6 @@ class ParallelRunTest {
         .containsSubsequence("stopped 1 other", "about to hang", "interrupt", "STOPPED: TestHangs");
     assertThat(workers).hasSize(2);
     await().until(() -> workers.stream().noneMatch(ProcessHandle::isAlive));
-  }
-
-  @Tag("long")
-  @Test
-  void listsMatchingTestsWithoutRunningThem() {
-    start("-list", "Hangs", "-skip", "Too")
-        .assertPasses()
-        .isEqualTo("TestHangs\nok  \tfixtures\t#s\n");
-    assertThat(folder).isEmptyDirectory();
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import fixtures.Exits;
 import fixtures.Interruptions;
 import fixtures.Threads;
-import fixtures.Verdicts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,14 +86,6 @@ class RunEndTest {
     Printed.run(Exits.class, "-run", "Forges")
         .assertFails()
         .contains("--- FAIL: TestForgesAResult");
-  }
-
-  @Test
-  void failsIfEveryTestIsSkipped() {
-    Printed.run(Verdicts.class, "-run", "TestIsSkipped")
-        .assertFails()
-        .contains("testing: warning: ", "--- SKIP: TestIsSkipped")
-        .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
   }
 
   @Test

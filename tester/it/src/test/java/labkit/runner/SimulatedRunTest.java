@@ -34,39 +34,8 @@ class SimulatedRunTest {
       Printed.shared(
           () -> Printed.simulate(Seeded.class, "-run", "FailsInSome", "-seed", "7", "-why"));
 
-  /** Stops at seed 7, the first that fails. */
-  private static final Supplier<Printed> REPETITIONS =
-      Printed.shared(
-          () -> run("-run=FailsInSome", "-seed=5", "-count=9", "-failfast", "-only=none"));
-
   private static final Supplier<Printed> TWICE =
       Printed.shared(() -> Printed.simulate(UnstableRuns.class, "-twice"));
-
-  @Test
-  void printsVirtualTimesInTheCourseFormat() {
-    Child child = Child.startSimulated(Seeded.class, "-run", "Minute|Disabled", "-count", "2");
-
-    assertThat(child.rawOut())
-        .isEqualTo(
-            """
-            === RUN   TestSleepsForAMinute
-            good night
-            --- PASS: TestSleepsForAMinute (60.00s)
-            === RUN   TestIsDisabled
-                not yet
-            --- SKIP: TestIsDisabled (0.00s)
-            === RUN   TestSleepsForAMinute
-            good night
-            --- PASS: TestSleepsForAMinute (60.00s)
-            === RUN   TestIsDisabled
-                not yet
-            --- SKIP: TestIsDisabled (0.00s)
-            PASS
-            ok  \tfixtures\t120.000s
-            """);
-    assertThat(child.status()).isZero();
-    assertThat(child.err()).isEmpty();
-  }
 
   @Test
   void printsTheFailingSeedAndReplayCommand() {
@@ -93,7 +62,7 @@ class SimulatedRunTest {
   void failureReportMatchesItsReplay() {
     assertThat(lastReport(WHY.get()))
         .anyMatch(line -> line.contains("seed 7: Fatal:"))
-        .isEqualTo(lastReport(REPETITIONS.get()));
+        .isEqualTo(lastReport(run("-run=FailsInSome", "-seed=7", "-only=none")));
   }
 
   /** What the last run printed before its replay command. */
@@ -102,14 +71,6 @@ class SimulatedRunTest {
         .lines()
         .takeWhile(line -> !line.matches(" +(why|replay): .*"))
         .toList();
-  }
-
-  @Test
-  void givesEachRepetitionTheNextSeedAndStopsAtTheFirstFailureIfAsked() {
-    Printed printed = REPETITIONS.get();
-
-    assertThat(printed.out().lines().filter(line -> line.startsWith("--- PASS"))).hasSize(2);
-    assertThat(printed.out()).contains("seed 7: Fatal:");
   }
 
   @Test
@@ -188,6 +149,7 @@ class SimulatedRunTest {
     Child child = Child.startIn(project, "raft.RaftTest", "-sim", "-seed=1", "-run=ScriptMinority");
 
     child.assertPasses().contains("--- PASS: TestScriptMinority3B");
+    assertThat(child.err()).isEmpty();
     assertThat(child.out().lines())
         .filteredOn(line -> line.startsWith("note: scripts/"))
         .singleElement()

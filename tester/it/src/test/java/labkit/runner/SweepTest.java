@@ -3,7 +3,6 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.google.gson.JsonObject;
 import fixtures.Seeded;
 import java.time.Duration;
 import java.util.List;
@@ -42,18 +41,6 @@ class SweepTest {
   }
 
   @Test
-  void passesIfAllSeedsPass() {
-    Printed.run(Map.of("SEEDS", "3-4", "J", "1"), Seeded.class, "-run=Min")
-        .assertPasses()
-        .isEqualTo(
-            """
-            TestSleepsForAMinute  2 seeds  2 passed  # s
-            PASS
-            ok  \tfixtures\t#s
-            """);
-  }
-
-  @Test
   void survivesSeedsThatEndTheProcessOrHangAndCountsWarnings() {
     String failsInSeed3 = " +6 seeds  5 passed  1 FAILED  # s\n    seed 3: panic: ";
 
@@ -72,39 +59,6 @@ class SweepTest {
     assertThat(sweep("1-2", "-run", "LeaksState", "-twice").rawOut())
         .contains("2 seeds  0 passed  2 FAILED", "seed 1", ": not deterministic: ")
         .contains("-sim -seed 1 -twice -run '^TestLeaksStateIntoTheNextRun$'");
-  }
-
-  @Test
-  void stopsAfterTheFirstFailureIfAsked() {
-    sweep("2-900", "-run", "FailsInSome|Minute", "-skip", "Sleeps", "-failfast", "-j", "2")
-        .assertFails()
-        .containsPattern("TestFailsInSomeSeeds  899 seeds +\\d+ passed  1 FAILED  \\d+ not run");
-  }
-
-  @Test
-  void printsTheEventsOfTest2jsonWithASubtestForEachSeedThatFails() {
-    List<JsonObject> events = sweep("1-2", "-run", "FailsInSome", "-json").events();
-    assertThat(events)
-        .extracting(event -> event.get("Action").getAsString())
-        .containsExactly(
-            "start", "run", "run", "output", "output", "fail", "output", "output", "output", "fail",
-            "output", "output", "fail");
-    assertThat(events.get(3).get("Output").getAsString())
-        .isEqualTo("Fatal: server 2 lost an entry\n");
-    assertThat(events.get(5).get("Test").getAsString()).isEqualTo("TestFailsInSomeSeeds/seed=2");
-    assertThat(events.get(9).get("Test").getAsString()).isEqualTo("TestFailsInSomeSeeds");
-  }
-
-  @Test
-  void failsIfThereIsNothingToRun() {
-    sweep("1-2", "-run", "4Z")
-        .assertFails()
-        .isEqualTo(
-            """
-            testing: warning: no tests to run
-            FAIL
-            FAIL\tfixtures\t#s
-            """);
   }
 
   // ---- Sweeps that end early

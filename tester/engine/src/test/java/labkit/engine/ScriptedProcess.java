@@ -1,4 +1,4 @@
-package labkit.grader;
+package labkit.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import labkit.events.Notice;
 import labkit.events.WorkDone;
 import labkit.execution.Failure;
+import labkit.execution.TestMethod;
 import labkit.verdict.Exploration;
 import labkit.verdict.ExploredRun;
 import labkit.verdict.Task;
@@ -33,8 +35,8 @@ import org.apache.commons.lang3.function.Failable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for a worker's JVM, and speaks its protocol. It handles a request when the grader waits
- * for the answer.
+ * Stands in for a worker's JVM, and speaks its protocol. It handles a request when the command
+ * waits for the answer.
  */
 final class ScriptedProcess extends Process {
 
@@ -42,6 +44,7 @@ final class ScriptedProcess extends Process {
   private static final int SIGKILL_STATUS = 137;
 
   private final ManualClock clock;
+  private final List<TestMethod> tests;
   private final BiFunction<Task, Integer, Reply> script;
   private final CompletableFuture<Integer> exitStatus = new CompletableFuture<>();
   private final ByteArrayOutputStream requests =
@@ -55,10 +58,13 @@ final class ScriptedProcess extends Process {
   private String token = "";
   private int taskCount;
   private long cpuMs;
+  private Duration runTime = Duration.ZERO;
   private @Nullable Supplier<Map<String, ?>> restOfReply;
 
   /** The script gets each task and its number, counting from 1. */
-  ScriptedProcess(ManualClock clock, BiFunction<Task, Integer, Reply> script) {
+  ScriptedProcess(
+      ManualClock clock, List<TestMethod> tests, BiFunction<Task, Integer, Reply> script) {
+    this.tests = tests;
     this.clock = clock;
     this.script = script;
   }
@@ -97,7 +103,7 @@ final class ScriptedProcess extends Process {
     }
     JsonObject request = JsonParser.parseString(lines.getLast()).getAsJsonObject();
     if (isStarting || request.has("switchTo")) {
-      return Map.of("tests", List.of());
+      return Map.of("tests", tests);
     }
     JsonElement json = request.get("task");
     if (json == null) {
@@ -105,6 +111,7 @@ final class ScriptedProcess extends Process {
     }
     Task task = GSON.fromJson(json, Task.class);
     taskCount++;
+    runTime = Duration.ZERO;
     return perform(script.apply(task, taskCount), task);
   }
 
@@ -116,7 +123,7 @@ final class ScriptedProcess extends Process {
     }
   }
 
-  /** The exploration has a thread, which gets no further than the grader has read. */
+  /** The exploration has a thread, which gets no further than the command has read. */
   private Map<String, ?> explore(Reply.Explores reply, Task task) {
     Exchanger<Map<String, ?>> messages = new Exchanger<>();
     Consumer<Map<String, ?>> send = message -> Failable.run(() -> messages.exchange(message));
@@ -162,6 +169,17 @@ final class ScriptedProcess extends Process {
       case Reply.Grows(long heapMb, Reply then) -> before(then, task, Map.of("heapMb", heapMb));
       case Reply.IsSlow(Reply then) ->
           before(then, task, Map.of("slowRun", new Worker.SlowRun(task.test(), List.of("slow"))));
+      case Reply.IsSkipped(String why) ->
+          finish(TaskResult.of(task.number(), Kind.SKIPPED, why, null, 0));
+      case Reply.Prints(String line, Reply then) -> before(then, task, Map.of("printed", line));
+      case Reply.Takes(Duration time, Reply then) -> {
+        runTime = time;
+        yield perform(then, task);
+      }
+      case Reply.Blocks _ -> {
+        waitFor();
+        yield Map.of("cpuMs", cpuMs);
+      }
       case Reply.Explores explores -> explore(explores, task);
       case Reply.Exits(int status) -> {
         exitStatus.complete(status);
@@ -192,9 +210,17 @@ final class ScriptedProcess extends Process {
     return isAlive() ? Map.of("result", result, "cpuMs", cpuMs) : Map.of("cpuMs", cpuMs);
   }
 
-  private static TaskResult result(Task task, Kind kind, @Nullable Failure failure, String hash) {
+  private TaskResult result(Task task, Kind kind, @Nullable Failure failure, String hash) {
     return new TaskResult(
-        task.number(), kind, null, failure, 0, hash, List.of(), WorkDone.ONE_RPC, Details.NONE);
+        task.number(),
+        kind,
+        null,
+        failure,
+        runTime.toNanos(),
+        hash,
+        List.of(),
+        WorkDone.ONE_RPC,
+        Details.NONE);
   }
 
   private static TaskResult undecided(Task task, String why) {

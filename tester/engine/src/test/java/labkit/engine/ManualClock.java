@@ -1,10 +1,9 @@
-package labkit.grader;
+package labkit.engine;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import labkit.engine.Machine;
 
 /** A clock that a test advances. Actions run on the thread that advances it. Thread-safe. */
 final class ManualClock {

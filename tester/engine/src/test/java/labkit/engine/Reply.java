@@ -1,4 +1,4 @@
-package labkit.grader;
+package labkit.engine;
 
 import java.time.Duration;
 import java.util.List;
@@ -8,7 +8,7 @@ import labkit.script.Scenario;
 import labkit.verdict.Task;
 import labkit.verdict.Trial;
 
-/** What a {@link ScriptedMachine}'s worker does with a request. */
+/** What a {@link ScriptedHost}'s worker does with a request. */
 public sealed interface Reply {
 
   Reply PASS = new Passes("same");
@@ -55,6 +55,18 @@ public sealed interface Reply {
 
   /** Runs a real exploration of these scenarios, whose runs come from the function. */
   record Explores(List<Scenario> scenarios, Function<Task, Trial> runner) implements Reply {}
+
+  /** The test is disabled, or does not apply. */
+  record IsSkipped(String why) implements Reply {}
+
+  /** First prints a line. */
+  record Prints(String line, Reply then) implements Reply {}
+
+  /** Reports that the run took this long, without moving the clock. */
+  record Takes(Duration time, Reply then) implements Reply {}
+
+  /** Waits until it is killed. The clock stands still, so no time limit does that. */
+  record Blocks() implements Reply {}
 
   record Hangs() implements Reply {}
 }
