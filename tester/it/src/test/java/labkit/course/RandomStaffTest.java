@@ -23,8 +23,8 @@ import org.junit.jupiter.api.parallel.Resources;
 @ResourceLock(Resources.SYSTEM_OUT)
 class RandomStaffTest {
 
-  private static final int SEQUENCES = 20;
-  private static final int ACTIONS = 10;
+  private static final int SEQUENCES = 100;
+  private static final int ACTIONS = 6;
 
   @TempDir private Path folder;
 
@@ -36,7 +36,7 @@ class RandomStaffTest {
   @Test
   @MoreOf("everyOutputAgreesWithTheModel")
   void everyOutputAgreesWithTheModelOnThisWeeksSeeds() throws Exception {
-    check(10_000L * (Week.current().number() + 1), 2 * SEQUENCES);
+    check(10_000L * (Week.current().number() + 1), 3 * SEQUENCES);
   }
 
   private void check(long firstSeed, int count) throws Exception {
