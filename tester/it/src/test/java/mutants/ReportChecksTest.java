@@ -44,6 +44,7 @@ class ReportChecksTest {
           """
           raft/Raft.java | if (index > log.snapshotIndex()) { | if (index > log.snapshotIndex() + 1) { | torture | TestTortureAcknowledged3D | Raft.snapshot (
           raft/Raft.java | return persister.raftStateSize(); | return persister.raftStateSize() + currentTerm; | raft1 | TestContractRestart3D | Raft.persistBytes (
+          raft/Raft.java | if (!(role instanceof Leader leader)) { | if (!((currentTerm > 0 ? null : role) instanceof Leader leader)) { | raft1 | TestScriptSplitVote3B | Raft.start (
           """)
   @Sampled(oneIn = 2)
   void startsWithTheCallThatHasFailed(

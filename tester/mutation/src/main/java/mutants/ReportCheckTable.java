@@ -1,5 +1,8 @@
 package mutants;
 
+import labkit.mutation.RoleWitness;
+import labkit.explain.code.Lead;
+import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -76,19 +79,22 @@ final class ReportCheckTable {
     long failing = runs.stream().filter(CheckedRun::hasFailed).count();
     System.out.printf(
         "%nWEEK=%d: %d failing runs and %d other runs%n", week, failing, runs.size() - failing);
+    List<Claim> claims = runs.stream().flatMap(it -> it.claims().stream()).toList();
     for (Claim.Check check : Claim.Check.values()) {
-      List<Claim.Verdict> verdicts =
-          runs.stream()
-              .flatMap(it -> it.claims().stream())
-              .filter(it -> it.check() == check)
-              .map(Claim::verdict)
-              .toList();
-      System.out.printf(
-          "%s: %d false, %d upheld, %d unchecked%n",
-          check,
-          Collections.frequency(verdicts, Claim.Verdict.FALSE),
+      printCounts(check.name(), claims.stream().filter(it -> it.check() == check));
+    }
+    for (Lead.Role role : Lead.Role.values()) {
+      printCounts("ROLE " + role, claims.stream().filter(it -> RoleWitness.isAbout(it, role)));
+    }
+  }
+
+  private static void printCounts(String title, Stream<Claim> claims) {
+    List<Claim.Verdict> verdicts = claims.map(Claim::verdict).toList();
+    System.out.printf(
+        "%s: %d false, %d upheld, %d unchecked%n",
+        title,
+        Collections.frequency(verdicts, Claim.Verdict.FALSE),
           Collections.frequency(verdicts, Claim.Verdict.UPHELD),
           Collections.frequency(verdicts, Claim.Verdict.UNCHECKED));
-    }
   }
 }

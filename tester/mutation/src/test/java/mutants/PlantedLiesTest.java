@@ -1,5 +1,6 @@
 package mutants;
 
+import labkit.events.MessageJson;
 import static labkit.timeline.CodeTrace.ABSENT;
 import static labkit.timeline.CodeTrace.OMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,6 +72,8 @@ class PlantedLiesTest {
           1.000 s: called Vote() | 1.000 s: called Reply()
           1.000 s: called Vote() | 1.500 s: called Vote()
           3.000 s: set term to 5 | 3.500 s: set term to 5
+          3.000 s: set term to 5 | 4.000 s: set term to 5
+          3.000 s: lowered term from 4 to 5 | 3.000 s: lowered term from 6 to 5
           2.000 s: term = 4 from line 20 at 1.000 s | 4.000 s: term = 4 from line 20 at 1.000 s
           4.000 s: term = 5 from line 20 at 3.000 s | 4.000 s: term = 5 from line 20 at 1.000 s
           """)
@@ -97,8 +100,12 @@ class PlantedLiesTest {
           sighting(1500, 1, new Event.Returned(1, Event.Answer.DONE, "OK")),
           sighting(1600, 1, new Event.Called(0, 2, "put", Request.Simple.OTHER)),
           sighting(1700, 2, new Event.Called(1, 3, "put", Request.Simple.OTHER)),
+          sighting(1800, 4, new Event.Applied(0, 7, "x")),
           sighting(2500, 1, new Event.Returned(2, Event.Answer.DONE, "OK")),
           sighting(3000, 2, new Event.PeriodicTaskFailed(0, Error.class, "")),
+          sighting(3000, 2, new Event.Threw(0, "", false, true, Optional.empty())),
+          sighting(3500, 4, new Event.Sent(1, Caller.server(1), 0, "append", MessageJson.NONE)),
+          sighting(3600, 1, new Event.Delivered(1, 0)),
           sighting(4000, 2, new ContractEvent.Executed(0, 7, null, null)));
 
   private static Sighting sighting(int millis, int thread, Event event) {
@@ -139,18 +146,75 @@ class PlantedLiesTest {
     assertThat(roles(test, lead(Lead.Role.SIGNALED, 2, 3), wait)).contains(Verdict.FALSE);
   }
 
-  @Test
-  void roleWitnessRefutesAConditionThatCameAfterItsLine() {
-    Lead act = lead(Lead.Role.RETURNED, 1, 2);
-    assertThat(roles(act, lead(Lead.Role.ALLOWED, 1, 2))).containsOnly(Verdict.UPHELD);
-    assertThat(roles(act, lead(Lead.Role.ALLOWED, 1, 3))).contains(Verdict.FALSE);
+  /** Two reports that differ in their last line, which in both has run when it says. */
+  private record Lie(List<Lead> others, Lead truth, Lead lie) {
+    Lie(Lead truth, Lead lie, Lead... others) {
+      this(List.of(others), truth, lie);
+    }
+
+    Verdict verdictOn(Lead last) {
+      return roles(Stream.concat(others.stream(), Stream.of(last)).toArray(Lead[]::new)).getLast();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void roleWitnessCanBothUpholdAndRefuteEveryRole(Lead.Role role) {
+    Lie lie = lieAbout(role);
+
+    assertThat(List.of(lie.truth, lie.lie)).map(Lead::role).containsOnly(role);
+    assertThat(lie.verdictOn(lie.truth)).isEqualTo(Verdict.UPHELD);
+    assertThat(lie.verdictOn(lie.lie)).isEqualTo(Verdict.FALSE);
+  }
+
+  /** This has no default, so a new role does not compile until a check can refute it. */
+  private static Lie lieAbout(Lead.Role role) {
+    Lead wait = lead(Lead.Role.WAITS, 1, 2);
+    return switch (role) {
+      case RETURNED, DECIDED, WAITS, REGISTERED, COMPUTED ->
+          new Lie(lead(role, 1, 2), lead(role, 1, 1));
+      case THREW, TASK_DIED -> new Lie(lead(role, 2, 3), lead(role, 2, 2));
+      case WROTE, MISWROTE, CHANGED_COMMAND ->
+          new Lie(on(21, role, ": set term to 4"), on(21, role, ": set votedFor to 4"));
+      case ACTED, VIOLATED ->
+          new Lie(on(22, role, ": delivered entry 7"), on(21, role, ": delivered entry 7"));
+      case ALLOWED -> {
+        Lead test = lead(role, 1, 2, ": this test led to line 21");
+        yield new Lie(linked(test, 21, execution(1, 2)), linked(test, 21, execution(1, 1)));
+      }
+      case SKIPPED -> {
+        Lead test = lead(role, 1, 2, ": this test skipped a line, which changes term");
+        yield new Lie(linked(test, 23, Optional.empty()), linked(test, 21, Optional.empty()));
+      }
+      case HANDLED ->
+          new Lie(
+              lead(role, 1, 2, ": for entry 7, it got this far"),
+              lead(role, 1, 2, ": for entry 8, it got this far"));
+      case NEVER_RAN -> new Lie(unrun(23), unrun(21));
+      case TOOK_VIEW ->
+          new Lie(lead(role, 1, 1), lead(role, 1, 3), lead(Lead.Role.INVALIDATED_VIEW, 2, 2));
+      case INVALIDATED_VIEW ->
+          new Lie(lead(role, 2, 3), lead(role, 2, 1), lead(Lead.Role.TOOK_VIEW, 1, 2));
+      case TESTED -> new Lie(lead(role, 1, 2), lead(role, 1, 3), wait);
+      case CHANGED -> new Lie(lead(role, 2, 2), lead(role, 1, 2), wait);
+      case SIGNALED -> new Lie(lead(role, 2, 2), lead(role, 2, 3), wait);
+      case UNWOKEN, LOCKED, STALLED -> new Lie(on(22, role, ""), on(20, role, ""));
+      case HOLDS_LOCK -> new Lie(lead(role, 1, 3), lead(role, 2, 3), on(22, Lead.Role.LOCKED, ""));
+    };
   }
 
   @Test
-  void roleWitnessRefutesTheWrongEntryAndADeliveryThatSentNothing() {
-    assertThat(roles(lead(Lead.Role.WROTE, 2, 4, "(for entry 7)"))).containsExactly(Verdict.UPHELD);
-    assertThat(roles(lead(Lead.Role.WROTE, 2, 4, "(for entry 8)"))).containsExactly(Verdict.FALSE);
-    assertThat(roles(lead(Lead.Role.ACTED, 1, 2, "at 2 s: delivered entry 7")))
+  void roleWitnessRefutesTheWrongEntryOnAThreadThatBelongsToNoCall() {
+    String fact = ": this test ran (for entry %d)";
+    assertThat(roles(lead(Lead.Role.HANDLED, 2, 4, fact.formatted(7)))).containsExactly(Verdict.UPHELD);
+    assertThat(roles(lead(Lead.Role.HANDLED, 2, 4, fact.formatted(8)))).containsExactly(Verdict.FALSE);
+  }
+
+  @Test
+  void roleWitnessRefutesAReactionToAnotherServersMessage() {
+    assertThat(roles(lead(Lead.Role.HANDLED, 1, 4, ": for S1's AppendEntries, it got this far")))
+        .containsExactly(Verdict.UPHELD);
+    assertThat(roles(lead(Lead.Role.HANDLED, 1, 4, ": for S2's AppendEntries, it got this far")))
         .containsExactly(Verdict.FALSE);
   }
 
@@ -167,21 +231,54 @@ class PlantedLiesTest {
   }
 
   private static Lead lead(Lead.Role role, int thread, int second, String fact) {
-    return new Lead(
-        new StackTraceElement("Raft", "adopt", "Raft.java", 20),
-        role,
-        fact,
-        Optional.of(new Lead.Execution(0, thread, second * 1_000_000_000L)));
+    return new Lead(place(20), role, fact, execution(thread, second), Optional.empty());
   }
 
-  /** The failing call is the first thread's second one. */
+  /** A line of the failing call. */
+  private static Lead on(int line, Lead.Role role, String fact) {
+    return new Lead(place(line), role, fact, execution(1, 2), Optional.empty());
+  }
+
+  private static Lead unrun(int line) {
+    String fact = "this line changes term, but it had not run by 3.000 s";
+    return new Lead(place(line), Lead.Role.NEVER_RAN, fact, Optional.empty(), Optional.empty());
+  }
+
+  private static Lead linked(Lead lead, int line, Optional<Lead.Execution> execution) {
+    Optional<Lead.Link> link = Optional.of(new Lead.Link(place(line), execution));
+    return new Lead(lead.place(), lead.role(), lead.fact(), lead.execution(), link);
+  }
+
+  private static StackTraceElement place(int line) {
+    return new StackTraceElement("Raft", "adopt", "Raft.java", line);
+  }
+
+  private static Optional<Lead.Execution> execution(int thread, int second) {
+    return Optional.of(new Lead.Execution(0, thread, second * 1_000_000_000L));
+  }
+
+  /**
+   * Once a second, two threads each make a test on line 20, set term on line 21, and send and wait
+   * on line 22. The failing call is the first thread's second one.
+   */
   private static List<Verdict> roles(Lead... leads) {
-    RunningThread other = new RunningThread(2, OptionalInt.of(0), null);
-    List<Visit> visits = new ArrayList<>(VISITS);
-    VISITS.forEach(it ->
-        visits.add(
-            new Visit(
-                it.nanos(), other, it.file(), it.method(), it.firstLine(), it.lastLine(), "")));
+    List<List<String>> lines =
+        List.of(
+            List.of("", Visit.TEST),
+            List.of("", Visit.assignmentTo("term")),
+            List.of("", "send", "wait", Visit.RETURN));
+    List<Visit> visits = new ArrayList<>();
+    for (long second = 1; second <= 4; second++) {
+      for (int number = 1; number <= 2; number++) {
+        RunningThread thread = new RunningThread(number, OptionalInt.of(0), null);
+        for (int line = 20; line <= 22; line++) {
+          for (String callee : lines.get(line - 20)) {
+            visits.add(
+                new Visit(second * 1_000_000_000L, thread, "Raft.java", "adopt", line, line, callee));
+          }
+        }
+      }
+    }
     Subject.Call failing = new Subject.Call(Caller.client(0), "put", 2, 1_600_000_000L);
     return new RoleWitness(List.of(leads), Optional.of(failing), Optional.empty(), CALLS, visits)
         .check().stream().map(Claim::verdict).toList();

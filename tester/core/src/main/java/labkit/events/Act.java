@@ -20,6 +20,8 @@ public enum Act {
   SENT,
   /** Accepted or rejected an AppendEntries. */
   ANSWERED_LEADER,
+  /** Returned from start() without appending the command. */
+  REJECTED_COMMAND,
   /** Removed, replaced or kept entries. */
   CHANGED_LOG,
   /** Took or installed a snapshot. */
@@ -49,6 +51,15 @@ public enum Act {
   /** An RPC handler is blocked. */
   DID_NOT_RETURN,
 
+  // ---- The same, if only the outcome is known. The rerun finds the stage at which it stopped.
+
+  /** No server accepted a command. */
+  DID_NOT_ACCEPT,
+  /** Too few servers applied the command that a leader had accepted last. */
+  DID_NOT_AGREE,
+  /** A follower lags behind its leader, which is the second server. */
+  DID_NOT_CATCH_UP,
+
   // ---- What the layers above Raft did
 
   /** Sent a request or a reply, or returned a result. */
@@ -68,6 +79,8 @@ public enum Act {
   // ---- What they failed to do
 
   DID_NOT_REPLY,
+  /** Did not pass a waiting call's request to start(). */
+  DID_NOT_START,
   /** Left a call waiting when start() gave its index to another. */
   DID_NOT_RELEASE,
   DID_NOT_EXECUTE,

@@ -1,5 +1,7 @@
 package labkit.mutation;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +27,8 @@ import labkit.timeline.Timeline;
 
 /** One run's report, and what the checks make of its statements. */
 public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<Claim> claims) {
+
+  private static final int VISITS_TO_FOLLOW = 20_000;
 
   /** What to run, and the file that gets each {@link CheckedRun} as a line of JSON. */
   public record Job(
@@ -75,7 +79,15 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
     }
     SecondWitness remarks = new SecondWitness(report.suspectLines());
     NavigableSet<Long> times = new TreeSet<>(remarks.times());
-    leads.forEach(lead -> lead.execution().ifPresent(it -> times.add(it.nanos())));
+    leads.stream()
+        .flatMap(it -> Stream.of(it.execution(), it.link().flatMap(Lead.Link::execution)))
+        .flatMap(Optional::stream)
+        .forEach(it -> times.add(it.nanos()));
+    Set<Integer> unrun =
+        leads.stream()
+            .filter(it -> it.role() == Lead.Role.NEVER_RAN)
+            .map(it -> it.place().getLineNumber())
+            .collect(Collectors.toSet());
     log.entries().stream()
         .filter(it ->
             it.event() instanceof Event.Threw || it.event() instanceof Event.PeriodicTaskFailed)
@@ -87,7 +99,7 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
             .ifPresent(
                 it -> sightings.add(new Sighting(entry.nanos(), it.number(), entry.event()))));
     try (LineTrace trace =
-            new LineTrace(now -> !times.subSet(now - margin, now + margin + 1).isEmpty());
+            new LineTrace(now -> !times.subSet(now - margin, now + margin + 1).isEmpty(), unrun, VISITS_TO_FOLLOW);
         FieldTrace fields = new FieldTrace(remarks.fields())) {
       runs.repeat(run);
       RoleWitness roles =

@@ -25,5 +25,15 @@ public record Claim(Check check, Verdict verdict, String text) {
     static Verdict of(boolean isUpheld) {
       return isUpheld ? UPHELD : FALSE;
     }
+
+    /** For a record that can confirm a claim, but cannot refute it. */
+    static Verdict upheldIf(boolean isConfirmed) {
+      return isConfirmed ? UPHELD : UNCHECKED;
+    }
+
+    /** False if either is, and otherwise upheld if either is. */
+    Verdict and(Verdict other) {
+      return this == UNCHECKED || other == FALSE ? other : this;
+    }
   }
 }

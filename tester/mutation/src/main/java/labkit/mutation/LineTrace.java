@@ -1,5 +1,11 @@
 package labkit.mutation;
 
+import java.lang.classfile.instruction.TableSwitchInstruction;
+import java.lang.classfile.instruction.LookupSwitchInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.util.Optional;
+import java.util.HashMap;
+import java.util.Map;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
@@ -44,11 +50,12 @@ import org.jspecify.annotations.Nullable;
 public final class LineTrace implements AutoCloseable {
 
   /**
-   * A thread has reached a line, or is just before or after a call on it.
+   * A thread has reached a line, or is at a call, a test, an assignment or a return on it.
    *
    * @param firstLine where the line's statement starts
    * @param lastLine where it ends. A jump may enter any line of a statement in its middle.
-   * @param callee a method's name, or a constructor's class; empty at the start of a line
+   * @param callee a method's name, a constructor's class, {@link #TEST}, {@link #RETURN} or an
+   *     assignment; empty at the start of a line
    */
   public record Visit(
       long nanos,
@@ -58,6 +65,22 @@ public final class LineTrace implements AutoCloseable {
       int firstLine,
       int lastLine,
       String callee) {
+
+    public static final String TEST = "<test>";
+    public static final String RETURN = "<return>";
+
+    /** Stands for the field in an assignment to an array's element. */
+    public static final String ELEMENT = "[]";
+
+    public static String assignmentTo(String field) {
+      return "=" + field;
+    }
+
+    
+
+    boolean isOn(StackTraceElement place) {
+      return file.equals(place.getFileName()) && isOn(place.getLineNumber());
+    }
 
     boolean isOn(int line) {
       return firstLine <= line && line <= lastLine;
@@ -73,10 +96,25 @@ public final class LineTrace implements AutoCloseable {
   final List<Visit> work = new ArrayList<>();
 
   private final LongPredicate isWanted;
+  private final Set<Integer> watchedLines;
+  private final int visitsToFollow;
+
+  /** By thread, how many more of its visits to record, whenever they are. */
+  private final Map<Integer, Integer> followed = new HashMap<>();
 
   /** Records at the wanted times, until it is closed. */
   LineTrace(LongPredicate isWanted) {
+    this(isWanted, Set.of(), 0);
+  }
+
+  /**
+   * Also records some lines at all times, and follows each thread for a while after a wanted time,
+   * because the simulator may pause it in the middle of a statement.
+   */
+  LineTrace(LongPredicate isWanted, Set<Integer> watchedLines, int visitsToFollow) {
     this.isWanted = isWanted;
+    this.watchedLines = watchedLines;
+    this.visitsToFollow = visitsToFollow;
     current = this;
   }
 
@@ -88,9 +126,7 @@ public final class LineTrace implements AutoCloseable {
   /** The probes call this. */
   public static void visit(String file, String method, int firstLine, int lastLine, String callee) {
     LineTrace trace = current;
-    if (trace != null
-        && Simulation.isRunning()
-        && trace.isWanted.test(Simulation.nanosSinceStart())) {
+    if (trace != null && Simulation.isRunning() && trace.isRecorded(firstLine)) {
       (callee.equals(WORK) ? trace.work : trace.visits)
           .add(
               new Visit(
@@ -102,6 +138,19 @@ public final class LineTrace implements AutoCloseable {
                   lastLine,
                   callee));
     }
+  }
+
+  private boolean isRecorded(int line) {
+    boolean isInTime = isWanted.test(Simulation.nanosSinceStart());
+    if (visitsToFollow == 0 || (!isInTime && followed.isEmpty())) {
+      return isInTime || watchedLines.contains(line);
+    }
+    int thread = Inspection.runningThread().number();
+    if (isInTime) {
+      followed.put(thread, visitsToFollow);
+    }
+    return followed.computeIfPresent(thread, (_, left) -> left > 0 ? left - 1 : null) != null
+        || watchedLines.contains(line);
   }
 
   /**
@@ -176,6 +225,9 @@ public final class LineTrace implements AutoCloseable {
           !(element instanceof LabelTarget
               || element instanceof LineNumber
               || element instanceof BranchInstruction);
+      if (line > 0) {
+        deedOf(element).ifPresent(it -> probe(code, it));
+      }
       switch (element) {
         case LineNumber number -> {
           line = number.line();
@@ -206,6 +258,20 @@ public final class LineTrace implements AutoCloseable {
         }
         default -> code.with(element);
       }
+    }
+
+    private static Optional<String> deedOf(CodeElement element) {
+      return Optional.ofNullable(
+          switch (element) {
+            case BranchInstruction it when it.opcode() != Opcode.GOTO -> Visit.TEST;
+            case LookupSwitchInstruction _, TableSwitchInstruction _ -> Visit.TEST;
+            case ReturnInstruction _ -> Visit.RETURN;
+            case ArrayStoreInstruction _ -> Visit.assignmentTo(Visit.ELEMENT);
+            case FieldInstruction it
+                when it.opcode() == Opcode.PUTFIELD || it.opcode() == Opcode.PUTSTATIC ->
+                Visit.assignmentTo(it.name().stringValue());
+            default -> null;
+          });
     }
 
     private void lookAtFields(CodeBuilder code) {

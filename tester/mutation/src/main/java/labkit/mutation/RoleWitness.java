@@ -1,5 +1,6 @@
 package labkit.mutation;
 
+import java.util.Objects;
 import static labkit.mutation.SecondWitness.TOLERANCE_NANOS;
 
 import java.util.ArrayList;
@@ -35,7 +36,11 @@ public final class RoleWitness {
   private static final long NO_RPC = -1;
 
   private static final Pattern FOR_ENTRY = Pattern.compile("\\(for entry (\\d+)([,)])");
-  private static final Pattern DELIVERED = Pattern.compile(": delivered ");
+  private static final Pattern FOR_INPUT =
+      Pattern.compile(
+          "\\b(?:for|after) (?:S(?<peer>\\d+)'s |entry (?<entry>\\d+)(?!\\d)"
+              + "|the snapshot through index (?<snapshot>\\d+)|(?<method>\\w+)\\(\\))");
+  private static final Pattern STATED_TIME = Pattern.compile(" by ([\\d.]+) s");
 
   /** While a thread was making a client's call, or handling an RPC. */
   private static final class Span {
@@ -134,45 +139,51 @@ public final class RoleWitness {
     }
   }
 
+  /** Whether the claim is one that {@link #check()} has made about a line with this role. */
+  public static boolean isAbout(Claim claim, Role role) {
+    return claim.check() == Claim.Check.ROLE && claim.text().startsWith(role + " ");
+  }
+
   public List<Claim> check() {
     return leads.stream()
         .map(lead ->
             new Claim(
                 Claim.Check.ROLE,
-                lead.execution().map(it -> check(lead, it)).orElse(Verdict.UNCHECKED),
+                lead.execution().map(it -> check(lead, it)).orElseGet(() -> checkAbsence(lead)),
                 "%s %s: %s".formatted(lead.role(), lead.place(), lead.fact())))
         .toList();
   }
 
+  /**
+   * The same rule holds for every role: the line ran there and then, it did what the report says,
+   * any line that it led to ran later, and it was working for whom the report says. Then it must
+   * stand in its role's relation to the run. No role is exempt, as PlantedLiesTest shows.
+   */
   private Verdict check(Lead lead, Execution run) {
-    List<String> callees =
-        visitsTo(lead, run.thread())
-            .filter(it -> Math.abs(it.nanos() - run.nanos()) <= TOLERANCE_NANOS)
-            .map(Visit::callee)
-            .toList();
-    if (callees.isEmpty()) {
+    Statement statement = Statement.of(visits, lead.place(), run);
+    Verdict deed = Deed.statedBy(lead).map(it -> Verdict.of(statement.did(it))).orElse(Verdict.UNCHECKED);
+    Verdict order =
+        lead.link()
+            .flatMap(this::statementOf)
+            .map(it -> Verdict.of(statement.beginsBeforeEndOf(it)))
+            .orElse(Verdict.UNCHECKED);
+    Verdict owner = checkOwner(lead, run);
+    if (!statement.hasRun() || deed.and(order).and(owner) == Verdict.FALSE) {
       return Verdict.FALSE;
     }
     Optional<Execution> wait = executionOf(Role.WAITS, Role.UNWOKEN);
-    Verdict owner = checkOwner(lead, run);
-    if (owner == Verdict.FALSE
-        || (DELIVERED.matcher(lead.fact()).find()
-            && !callees.contains("send")
-            && callees.stream().noneMatch(it -> it.startsWith("maybeYield")))) {
-      return Verdict.FALSE;
-    }
     return switch (lead.role()) {
-      // The second witness checks what these say about fields and calls.
-      case ACTED, WROTE, MISWROTE, HANDLED, SKIPPED, CHANGED_COMMAND, NEVER_RAN -> owner;
-      case ALLOWED -> checkCondition(lead, run);
+      case WROTE, MISWROTE, CHANGED_COMMAND -> deed;
+      case ALLOWED -> order;
+      case ACTED -> checkOutput(lead, statement);
+      case VIOLATED -> checkOutput(lead, statement).and(checkCulprit(run));
+      case HANDLED -> checkInput(lead, run).and(deed);
+      case SKIPPED -> checkInput(lead, run).and(checkSkip(lead, statement));
+      case NEVER_RAN -> Verdict.FALSE; // it has an execution
       case THREW -> checkThrow(lead, run, Event.Threw.class);
       case TASK_DIED -> checkThrow(lead, run, Event.PeriodicTaskFailed.class);
       case RETURNED, DECIDED, WAITS, REGISTERED -> checkCall(run);
-      case COMPUTED -> {
-        Verdict time = checkWorkForCall(run);
-        yield time == Verdict.UNCHECKED ? owner : time;
-      }
-      case VIOLATED -> checkCulprit(run);
+      case COMPUTED -> checkWorkForCall(run).and(owner);
       case TOOK_VIEW -> Verdict.of(precedes(run, executionOf(Role.INVALIDATED_VIEW)));
       case INVALIDATED_VIEW -> Verdict.of(follows(run, executionOf(Role.TOOK_VIEW)));
       case TESTED ->
@@ -183,30 +194,119 @@ public final class RoleWitness {
               wait.filter(it -> it.thread() != run.thread()).isPresent()
                   && follows(run, executionOf(Role.TESTED, Role.REGISTERED)));
       case SIGNALED -> Verdict.of(follows(run, executionOf(Role.TESTED)) && precedes(run, wait));
-      case UNWOKEN ->
-          Verdict.of(callees.stream().anyMatch(it -> it.matches("(?i).*(wait|park).*")));
-      case LOCKED ->
-          upheldIf(callees.stream().anyMatch(it -> it.matches("(?i).*(lock|wait|monitor).*")));
-      case HOLDS_LOCK ->
-          upheldIf(
-              leads.stream()
-                  .anyMatch(it ->
-                      it.role() == Role.LOCKED
-                          && it.execution().stream()
-                              .anyMatch(taken -> taken.thread() == run.thread())));
-      case STALLED ->
-          upheldIf(
-              sightingsOf(Event.Step.class)
-                  .anyMatch(it -> it.thread == run.thread() && it.nanos >= run.nanos()));
+      case UNWOKEN -> Verdict.of(statement.did(Deed.WAIT));
+      case LOCKED -> Verdict.of(statement.did(Deed.LOCK));
+      case HOLDS_LOCK -> checkHolder(run);
+      case STALLED -> Verdict.of(statement.wasHeldUp());
     };
   }
 
-  /** A condition comes no later than the line that it led to, which is listed before it. */
-  private Verdict checkCondition(Lead lead, Execution run) {
+  private Optional<Statement> statementOf(Lead.Link link) {
+    return link.execution().map(it -> Statement.of(visits, link.place(), it));
+  }
+
+  /** Without an execution, a line comes from a stack trace, unless it is said not to have run. */
+  private Verdict checkAbsence(Lead lead) {
+    Matcher time = STATED_TIME.matcher(lead.fact());
+    Optional<Deed> effect = Deed.omittedBy(lead);
+    if (lead.role() != Role.NEVER_RAN || effect.isEmpty() || !time.find()) {
+      return Verdict.UNCHECKED;
+    }
+    long endNanos = SecondWitness.nanos(time.group(1)) - TOLERANCE_NANOS;
     return Verdict.of(
-        leads.subList(0, leads.indexOf(lead)).stream()
-            .flatMap(it -> it.execution().stream())
-            .anyMatch(it -> run.nanos() <= it.nanos()));
+        visits.stream()
+            .filter(it -> it.nanos() < endNanos && it.isOn(lead.place()))
+            .noneMatch(effect.get()));
+  }
+
+  /** The line, or the one that it has supplied, sent, saved, delivered or returned something. */
+  private Verdict checkOutput(Lead lead, Statement own) {
+    Statement last = lead.link().flatMap(this::statementOf).orElse(own);
+    return Deed.outputOf(lead).map(it -> Verdict.of(last.did(it))).orElse(Verdict.UNCHECKED);
+  }
+
+  private static Verdict checkSkip(Lead lead, Statement test) {
+    return lead.link()
+        .flatMap(link ->
+            Deed.omittedBy(lead)
+                .map(effect ->
+                    Verdict.of(test.wasTestedWithout(it -> it.isOn(link.place()) && effect.test(it)))))
+        .orElse(Verdict.UNCHECKED);
+  }
+
+  /** The input that a line is said to be reacting to has reached its thread, or else its server. */
+  private Verdict checkInput(Lead lead, Execution run) {
+    Matcher input = FOR_INPUT.matcher(lead.fact().replaceFirst(" \\(for .*", ""));
+    if (!input.find()) {
+      return Verdict.UNCHECKED;
+    }
+    if (input.group("method") != null) {
+      String method = input.group("method");
+      return Verdict.upheldIf(
+          visits.stream()
+              .filter(it -> it.thread().number() == run.thread())
+              .filter(it -> it.nanos() <= run.nanos() + TOLERANCE_NANOS)
+              .anyMatch(it -> it.method().matches(".*[.$]" + method + "[($].*")));
+    }
+    List<Sighting> earlier =
+        sightings.stream().filter(it -> it.nanos <= run.nanos() + TOLERANCE_NANOS).toList();
+    int server =
+        visitsTo(lead, run.thread()).findFirst().orElseThrow().thread().server().orElse(-1);
+    if (input.group("peer") != null) {
+      return checkMessage(run, server, Integer.parseInt(input.group("peer")), earlier);
+    }
+    String index = Objects.requireNonNullElse(input.group("entry"), input.group("snapshot"));
+    return Verdict.of(
+        earlier.stream()
+            .anyMatch(sighting ->
+                switch (sighting.event) {
+                  case Event.Applied it -> it.server() == server && index.equals("" + it.index());
+                  case Event.SnapshotApplied it ->
+                      it.server() == server && index.equals("" + it.index());
+                  default -> false;
+                }));
+  }
+
+  /** A thread that has neither sent nor handled an RPC, such as an event loop, may serve any. */
+  private static Verdict checkMessage(Execution run, int server, int peer, List<Sighting> earlier) {
+    Map<Long, Event.Sent> requests = new HashMap<>();
+    List<Event.Sent> own = new ArrayList<>();
+    List<Event.Sent> all = new ArrayList<>();
+    for (Sighting it : earlier) {
+      switch (it.event) {
+        case Event.Sent sent -> {
+          requests.put(sent.rpc(), sent);
+          if (it.thread == run.thread()) {
+            own.add(sent);
+          }
+        }
+        case Event.Redelivered(Event.Sent copy) -> {
+          requests.put(copy.rpc(), copy);
+          all.add(copy);
+        }
+        case Event.Delivered(long rpc, int _) when requests.containsKey(rpc) -> {
+          all.add(requests.get(rpc));
+          if (it.thread == run.thread()) {
+            own.add(requests.get(rpc));
+          }
+        }
+        default -> {}
+      }
+    }
+    return Verdict.of(
+        (own.isEmpty() ? all : own)
+            .stream()
+                .map(it -> List.of(it.from().server().orElse(-1), it.to()))
+                .anyMatch(it -> it.containsAll(List.of(server, peer))));
+  }
+
+  /** A synchronized method takes its lock before any line, so the taker may be unknown. */
+  private Verdict checkHolder(Execution run) {
+    List<Optional<Execution>> takers =
+        leads.stream().filter(it -> it.role() == Role.LOCKED).map(Lead::execution).toList();
+    boolean isTaker =
+        takers.stream().flatMap(Optional::stream).anyMatch(it -> it.thread() == run.thread());
+    return takers.contains(Optional.empty()) ? Verdict.upheldIf(isTaker) : Verdict.of(isTaker);
   }
 
   /**
@@ -252,17 +352,12 @@ public final class RoleWitness {
         && !failing.isEmpty()) {
       return Verdict.of(namesRequest || !Collections.disjoint(executed, failing));
     }
-    return upheldIf(namesEntry);
-  }
-
-  private static Verdict upheldIf(boolean isConfirmed) {
-    return isConfirmed ? Verdict.UPHELD : Verdict.UNCHECKED;
+    return Verdict.upheldIf(namesEntry);
   }
 
   private Stream<Visit> visitsTo(Lead lead, int thread) {
     return visits.stream()
-        .filter(it -> it.thread().number() == thread && it.isOn(lead.place().getLineNumber()))
-        .filter(it -> it.file().equals(lead.place().getFileName()));
+        .filter(it -> it.thread().number() == thread && it.isOn(lead.place()));
   }
 
   private Stream<Sighting> sightingsOf(Class<? extends Event> kind) {
@@ -308,7 +403,7 @@ public final class RoleWitness {
             .reduce((_, last) -> last);
     return event.filter(it -> it.nanos < run.nanos()).isPresent()
         ? Verdict.FALSE
-        : upheldIf(event.filter(it -> it.thread == run.thread()).isPresent());
+        : Verdict.upheldIf(event.filter(it -> it.thread == run.thread()).isPresent());
   }
 
   private boolean isOfFailingCall(Span span) {
@@ -338,7 +433,7 @@ public final class RoleWitness {
       return call.map(it -> Verdict.of(it.nanos() <= run.nanos())).orElse(Verdict.UNCHECKED);
     }
     return own.stream().anyMatch(it -> it.covers(run.nanos()))
-        ? upheldIf(own.stream().anyMatch(it -> it.contains(run.thread(), run.nanos())))
+        ? Verdict.upheldIf(own.stream().anyMatch(it -> it.contains(run.thread(), run.nanos())))
         : Verdict.FALSE;
   }
 }

@@ -30,10 +30,12 @@ public final class SecondWitness {
 
   // In each of these, group 1 is a field's name, and group 2 an optional index.
   private static final String FIELD = "(\\w+)(?:\\[(\\d+)])?";
-  private static final Pattern SET = Pattern.compile("^set " + FIELD + " to (?!an )([-\\w]+)");
+  private static final Pattern SET = Pattern.compile("^(?:the first wrong write: )?set " + FIELD + " to (?!an )([-\\w]+)");
   private static final Pattern READ =
       Pattern.compile(FIELD + " = ([-\\w]+) from (?:[^=]*? at ([\\d.]+) s)?");
-  private static final List<Pattern> CLAIMS = List.of(SET, READ);
+  private static final Pattern LOWERED =
+      Pattern.compile("lowered " + FIELD + " from (?=\\d+ to (-?\\d+))(\\d+)");
+  private static final List<Pattern> CLAIMS = List.of(SET, READ, LOWERED);
 
   private static final Pattern CALLED = Pattern.compile("^(?:called|took) (\\w+)\\(");
   private static final Pattern CALLER = Pattern.compile("called from line (\\d+)");
@@ -54,8 +56,13 @@ public final class SecondWitness {
           && (server == null || server.equals("S" + visit.thread().server().orElse(-1)));
     }
 
-    boolean isAbout(Visit visit) {
-      return visit.file().equals(file) && visit.isOn(line);
+    /** The visits of each thread that may have been the one. */
+    Stream<Visit> executions(List<Visit> visits) {
+      return visits.stream()
+          .filter(it -> isNear(it) && it.file().equals(file) && it.isOn(line))
+          .map(it -> it.thread().number())
+          .distinct()
+          .flatMap(thread -> new Statement(visits, file, line, thread, nanos).visits());
     }
   }
 
@@ -75,7 +82,7 @@ public final class SecondWitness {
             .toList();
   }
 
-  private static long nanos(String seconds) {
+  static long nanos(String seconds) {
     return Math.round(Double.parseDouble(seconds) * 1e9);
   }
 
@@ -95,10 +102,10 @@ public final class SecondWitness {
     List<Claim> claims = new ArrayList<>();
     for (Remark remark : remarks) {
       int before = claims.size();
-      claims.addAll(checkPath(remark, visits.stream().filter(remark::isNear).toList()));
+      claims.addAll(checkPath(remark, visits));
       for (Pattern pattern : CLAIMS) {
         for (Matcher claim = pattern.matcher(remark.text); claim.find(); ) {
-          Testimony field = new Testimony(history, remark, claim.toMatchResult());
+          Testimony field = new Testimony(history, remark, claim.toMatchResult(), visits);
           Verdict verdict =
               field.changes.isEmpty() ? Verdict.UNCHECKED : Verdict.of(field.upholds(pattern));
           claims.add(new Claim(Claim.Check.SECOND_WITNESS, verdict, claim.group()));
@@ -114,13 +121,14 @@ public final class SecondWitness {
   /**
    * Every remark also claims that its line ran there and then, which counts only if it is false.
    */
-  private static List<Claim> checkPath(Remark remark, List<Visit> near) {
-    List<Visit> own = near.stream().filter(remark::isAbout).toList();
+  private static List<Claim> checkPath(Remark remark, List<Visit> visits) {
+    List<Visit> near = visits.stream().filter(remark::isNear).toList();
+    List<Visit> own = remark.executions(visits).toList();
     Stream<Verdict> verdicts =
         own.isEmpty()
             ? Stream.of(Verdict.FALSE)
             : Stream.of(
-                    found(CALLED, remark).map(name -> checkCall(own, name)),
+                    found(CALLED, remark).map(name -> Verdict.of(own.stream().anyMatch(it -> it.callee().equals(name)))),
                     // The call may have begun before the trace did.
                     found(CALLER, remark)
                         .map(line ->
@@ -139,18 +147,6 @@ public final class SecondWitness {
     return verdicts.map(it -> new Claim(Claim.Check.SECOND_WITNESS, it, text)).toList();
   }
 
-  /**
-   * A remark has the time at which its line began, and the simulator may pause it before the call.
-   */
-  private static Verdict checkCall(List<Visit> onTheLine, String callee) {
-    if (onTheLine.stream().anyMatch(it -> it.callee().equals(callee))) {
-      return Verdict.UPHELD;
-    }
-    return onTheLine.getLast().callee().startsWith("maybeYield")
-        ? Verdict.UNCHECKED
-        : Verdict.FALSE;
-  }
-
   private static Stream<String> found(Pattern claim, Remark remark) {
     return claim.matcher(remark.text).results().map(it -> it.group(1));
   }
@@ -160,8 +156,10 @@ public final class SecondWitness {
     private final Remark remark;
     private final MatchResult claim;
     private final List<Write> changes;
+    private final List<Visit> visits;
 
-    Testimony(List<Write> history, Remark remark, MatchResult claim) {
+    Testimony(List<Write> history, Remark remark, MatchResult claim, List<Visit> visits) {
+      this.visits = visits;
       this.remark = remark;
       this.claim = claim;
       changes =
@@ -176,8 +174,21 @@ public final class SecondWitness {
         return hadValue(remark.nanos)
             && (claim.group(4) == null || hadValue(nanos(claim.group(4))));
       }
-      // Assigning a field the value that it already has leaves no trace.
-      return assignment().isPresent() || hadValue(remark.nanos);
+      if (kind.equals(LOWERED)) {
+        return assignment()
+            .map(changes::indexOf)
+            .flatMap(position ->
+                changes.subList(0, position).reversed().stream()
+                    .filter(it -> it.object().equals(changes.get(position).object()))
+                    .findFirst())
+            .filter(it -> it.value().equals(claim.group(4)))
+            .isPresent();
+      }
+      // Assigning a field the value that it already has shows only in the line's own trace.
+      String assigned = Visit.assignmentTo(claim.group(2) == null ? claim.group(1) : Visit.ELEMENT);
+      return assignment().isPresent()
+          || (hadValue(remark.nanos)
+              && remark.executions(visits).anyMatch(it -> it.callee().equals(assigned)));
     }
 
     private Optional<Write> assignment() {

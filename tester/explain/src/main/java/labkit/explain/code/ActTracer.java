@@ -45,7 +45,9 @@ final class ActTracer {
   private final Recording recording;
   private final Symptom symptom;
   private final Facts facts;
-  private final Scene scene;
+  
+  /** Changes while a clue is followed on another server. */
+  private Scene scene;
 
   private final List<Lead> leads = new ArrayList<>();
   private final List<Input> inputs = new ArrayList<>();
@@ -96,7 +98,7 @@ final class ActTracer {
   private Lead describe(Input input) {
     Value write = input.write();
     String reader = input.reader().site.describeFrom(write.step.site);
-    return facts.ofChange(write, Role.WROTE, ", which " + reader + " read" + calledFrom(write));
+    return facts.ofChange(write, Role.WROTE, ", which " + reader + " read" + calledFrom(write)).before(input.reader());
   }
 
   private static String calledFrom(Value write) {
@@ -139,7 +141,29 @@ final class ActTracer {
               .filter(it -> isActor(it.server) && it.outermostCall().handledRpc != Step.NO_RPC)
               .min(Comparator.comparingInt(it -> it.number))
               .ifPresent(it -> add(facts.of(it, Role.HANDLED, "a handler is blocked here"), it));
+      case Clue.ReaderEnded() -> traceEndOfReader();
+      case Clue.TookOver(Effect due) ->
+          new Starts(recording, symptom)
+              .waitOfFailedCall()
+              .flatMap(it -> Reaction.toHandOver(recording, it.outermostCall()))
+              .ifPresent(it -> traceReaction(it, "the waiting call", due));
+      case Clue.AtSender(Point point, Clue there) ->
+          moments(List.of(point), this::isActor)
+              .findFirst()
+              .ifPresent(it -> followOn(List.of(it.peer(), it.server()), List.of(there)));
+      case Clue.HeldUp(var finder) ->
+          finder
+              .apply(new Standstill(scene.moments), scene.servers)
+              .forEach(it -> followOn(it.servers(), Clue.of(it.act())));
     }
+  }
+
+  private void followOn(List<Integer> servers, List<Clue> clues) {
+    Scene own = scene;
+    scene = new Scene(servers, own.moments, own.sinceNanos, own.end);
+    anchor = null;
+    clues.forEach(this::follow);
+    scene = own;
   }
 
   // ---- Finding executions
@@ -207,7 +231,7 @@ final class ActTracer {
 
   private Lead describeCondition(Step test, Step allowed) {
     return facts.withValues(
-        test, Role.ALLOWED, "this test led to " + allowed.site.describeFrom(test.site));
+        test, Role.ALLOWED, "this test led to " + allowed.site.describeFrom(test.site)).before(allowed);
   }
 
   /** If no caller has a test in a line's way, it ran because its method was called. */
@@ -217,7 +241,7 @@ final class ActTracer {
         .filter(it -> !it.site.method.isGenerated() && !it.site.method.isConstructor())
         .findFirst()
         .map(it ->
-            facts.of(it, Role.ALLOWED, "this call led to " + step.site.describeFrom(it.site)));
+            facts.of(it, Role.ALLOWED, "this call led to " + step.site.describeFrom(it.site)).before(step));
   }
 
   private boolean traceBlamed() {
@@ -276,7 +300,7 @@ final class ActTracer {
     } else {
       String remark =
           "produced %s, which %s %s".formatted(output, end.site.describeFrom(source.site), verb);
-      add(facts.withValues(source, Role.ACTED, remark), source);
+      add(facts.withValues(source, Role.ACTED, remark).before(end), source);
     }
   }
 
@@ -372,6 +396,14 @@ final class ActTracer {
     }
   }
 
+  private void traceEndOfReader() {
+    lastStep(it -> Effect.RECEIVE.isAt(it.site))
+        .map(Step::outermostCall)
+        .filter(it -> it.hasReturned)
+        .map(it -> facts.of(it.last, Role.HANDLED, "the reader of the apply channel ended here"))
+        .ifPresent(leads::add);
+  }
+
   private boolean addSkip(List<Step> steps, Effect effect, String occasion) {
     Skips.Skipped skip = Skips.nearest(steps, effect::isAt).orElse(null);
     if (skip != null) {
@@ -381,7 +413,7 @@ final class ActTracer {
                   occasion,
                   skip.effect().describeFrom(skip.test().site),
                   effect.describeAt(skip.effect()));
-      addTest(facts.withValues(skip.test(), Role.SKIPPED, remark), skip.test());
+      addTest(facts.withValues(skip.test(), Role.SKIPPED, remark).insteadOf(skip.effect()), skip.test());
     }
     return skip != null;
   }
@@ -433,10 +465,10 @@ final class ActTracer {
     Predicate<Step> isOwn = it -> it.site.method.packageName().equals(layer);
     List<Value> changes = reaction.changes().filter(it -> isOwn.test(it.step)).toList();
     Optional<Value> change =
-        changes.reversed().stream()
-            .filter(it -> due.isAt(it.step.site))
-            .findFirst()
-            .or(() -> changes.reversed().stream().findFirst());
+        Stream.<Predicate<Step>>of(
+                it -> due.isAt(it.site), it -> it.call.equals(steps.getFirst().call), _ -> true)
+            .flatMap(isWanted -> changes.reversed().stream().filter(it -> isWanted.test(it.step)))
+            .findFirst();
     Optional<Step> test =
         steps.reversed().stream().filter(isOwn).filter(Dependences::isDecision).findFirst();
     if (change.isPresent() && due.isAt(change.get().step.site)) {

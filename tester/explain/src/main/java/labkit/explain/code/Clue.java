@@ -1,5 +1,11 @@
 package labkit.explain.code;
 
+import java.lang.classfile.Opcode;
+import static labkit.explain.code.Moments.Point.ONE_WAY_REJECTION;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.util.stream.Stream;
+import java.util.function.BiFunction;
 import static labkit.explain.code.Moments.Point.APPEND_HANDLER;
 import static labkit.explain.code.Moments.Point.ENTRIES_HANDLER;
 import static labkit.explain.code.Moments.Point.ENTRY;
@@ -61,10 +67,25 @@ sealed interface Clue {
   /** An RPC handler that is still running. */
   record Blocked() implements Clue {}
 
+  /** Where the thread that received Raft's messages has ended, if it has. */
+  record ReaderEnded() implements Clue {}
+
+  /** How another thread reacted to what the waiting call had handed to it. */
+  record TookOver(Effect due) implements Clue {}
+
+  /** Follows a clue on the server that sent the latest input at this point. */
+  record AtSender(Point point, Clue clue) implements Clue {}
+
+  /** Follows the acts that have held up a command. The finder also gets the violation's servers. */
+  record HeldUp(BiFunction<Standstill, List<Integer>, List<Standstill.Turn>> finder)
+      implements Clue {}
+
   /** A write to a field of Raft with one of the usual names, or a call of a method. */
   enum Effect {
     TERM("(current_?)?term"),
     ROLE("(current_?)?(role|state|status)|is_?leader"),
+    /** A write to the role, unless it is plain that the server becomes something else. */
+    LEADERSHIP(ROLE.name.pattern()),
     LOG("(raft_?)?logs?|(log_?)?entries"),
     PERSISTENT_STATE("(current_?)?term|voted_?for|(raft_?)?logs?|(log_?)?entries"),
     COMMIT_INDEX("commit(ted)?(_?index)?"),
@@ -73,11 +94,15 @@ sealed interface Clue {
     CALL("call"),
     SAVE("save"),
     SEND("send"),
+    RECEIVE("receive"),
+    START("start"),
     DO_OP("doOp"),
     RESTORE("restore"),
     SNAPSHOT("snapshot"),
     /** Nothing in particular. */
     ANY("");
+
+    private static final Pattern OTHER_ROLE = Pattern.compile("(?i)follower|candidate");
 
     private final Pattern name;
 
@@ -97,9 +122,26 @@ sealed interface Clue {
     }
 
     boolean isAt(Site site) {
+      if (this == LEADERSHIP) {
+        return ROLE.isAt(site) && namesIn(site).noneMatch(OTHER_ROLE.asPredicate());
+      }
       return isField()
           ? !site.method.isConstructor() && site.effects.stream().anyMatch(this::isOn)
           : site.expressions.stream().anyMatch(this::isCall);
+    }
+
+    /** Those of its method, its constants and the classes that it instantiates. */
+    private static Stream<String> namesIn(Site site) {
+      return Stream.concat(
+          Stream.of(site.method.name),
+          site.code.stream()
+              .map(instruction ->
+                  switch (instruction) {
+                    case FieldInstruction it when it.opcode() == Opcode.GETSTATIC ->
+                        it.name().stringValue();
+                    case NewObjectInstruction it -> it.className().asInternalName();
+                    default -> "";
+                  }));
     }
 
     /** The solution may have helpers with the same names. */
@@ -108,7 +150,7 @@ sealed interface Clue {
           && name.matcher(expression.name).matches()
           && expression.owner.matches(
               "labrpc/ClientEnd|raft/(Persister|ApplyChannel|Raft(Peer)?)|rsm/StateMachine")
-          && (this == SNAPSHOT || !expression.owner.equals("raft/Raft"));
+          && (this == SNAPSHOT || this == START || !expression.owner.equals("raft/Raft"));
     }
 
     /** Completes "skipped line 7, which ...". */
@@ -126,6 +168,7 @@ sealed interface Clue {
     RAFT_START("raft/Raft", "<init>"),
     /** The same, but only after a crash. */
     RAFT_RESTART("raft/Raft", "<init>"),
+    RAFT_COMMAND("raft/Raft", "start"),
     RAFT_SNAPSHOT("raft/Raft", "snapshot"),
     RSM_RESTART("rsm/Rsm", "<init>"),
     RSM_KILL("rsm/Rsm", "kill"),
@@ -140,7 +183,19 @@ sealed interface Clue {
       this.method = method;
     }
 
+    /** Also true where another thread, such as an event loop, begins the work for it. */
     boolean beginsAt(Step step) {
+      Step creator = step.call.creator;
+      if (creator != null) {
+        return step.position == 0
+            && creator.thread != step.thread
+            && !creator.site.method.isConstructor()
+            && isFirstStep(creator.call.first);
+      }
+      return isFirstStep(step);
+    }
+
+    private boolean isFirstStep(Step step) {
       return step.position == 0
           && step.site.method.name.equals(method)
           && owner.matcher(step.site.method.owner).matches()
@@ -162,16 +217,18 @@ sealed interface Clue {
       case CAMPAIGNED -> List.of(blamed(VOTE_REQUEST));
       case TIMED_OUT -> List.of(produced(VOTE_REQUEST), handled(Effect.ANY, APPEND_HANDLER));
       case VOTED -> List.of(blamed(VOTE_HANDLER, ONE_WAY_REPLY));
-      case BECAME_LEADER -> List.of(new Wrote(Effect.ROLE), blamed(RAFT_REQUEST));
+      case BECAME_LEADER -> List.of(new Wrote(Effect.LEADERSHIP), blamed(RAFT_REQUEST));
       case CHANGED_TERM -> List.of(new Wrote(Effect.TERM), blamed());
       case SENT -> List.of(blamed(RAFT_REQUEST, VOTE_REQUEST));
-      case ANSWERED_LEADER -> List.of(blamed(REJECTING_HANDLER, ONE_WAY_REPLY));
+      case ANSWERED_LEADER -> List.of(blamed(REJECTING_HANDLER, ONE_WAY_REJECTION));
+      case REJECTED_COMMAND -> List.of(new Ran(Contract.RAFT_COMMAND, Effect.LOG));
       case CHANGED_LOG ->
           List.of(new Wrote(Effect.LOG), handled(Effect.LOG, ENTRIES_HANDLER), blamed());
       case COMPACTED ->
           List.of(
               handled(Effect.SAVE, INSTALL_HANDLER),
               new Ran(Contract.RAFT_SNAPSHOT, Effect.SAVE),
+              new AtSender(INSTALL_HANDLER, new Ran(Contract.RAFT_SNAPSHOT, Effect.SAVE)),
               blamed());
       case COMMITTED -> List.of(new Wrote(Effect.COMMIT_INDEX));
       case APPLIED -> List.of(blamed(ENTRY, SNAPSHOT));
@@ -181,10 +238,10 @@ sealed interface Clue {
       case DID_NOT_CAMPAIGN ->
           List.of(new Skipped(Effect.TERM), new Wrote(Effect.TERM), produced(VOTE_REQUEST));
       case DID_NOT_BECOME_LEADER ->
-          List.of(handled(Effect.ROLE, VOTE_REPLY), new Wrote(Effect.ROLE));
+          List.of(handled(Effect.LEADERSHIP, VOTE_REPLY), new Wrote(Effect.ROLE));
       case DID_NOT_ELECT ->
           List.of(
-              handled(Effect.ROLE, VOTE_REPLY, RAFT_HANDLER),
+              handled(Effect.LEADERSHIP, VOTE_REPLY, RAFT_HANDLER),
               produced(VOTE_HANDLER, ONE_WAY_REPLY),
               new Wrote(Effect.ROLE));
       case DID_NOT_ADOPT_TERM -> List.of(handled(Effect.TERM, RAFT_HANDLER), blamed());
@@ -217,6 +274,12 @@ sealed interface Clue {
               handled(Effect.COMMIT_INDEX, RAFT_HANDLER),
               new Tested(Effect.COMMIT_INDEX));
       case DID_NOT_RETURN -> List.of(new Blocked());
+      case DID_NOT_ACCEPT -> List.of(new HeldUp((standstill, _) -> standstill.beforeStart()));
+      case DID_NOT_AGREE -> List.of(new HeldUp((standstill, _) -> standstill.afterStart()));
+      case DID_NOT_CATCH_UP ->
+          List.of(
+              new HeldUp(
+                  (standstill, servers) -> standstill.behind(servers.getFirst(), servers.getLast())));
       case ANSWERED -> List.of(blamed());
       case ANSWERED_AFTER_RECOVERY ->
           List.of(
@@ -231,9 +294,13 @@ sealed interface Clue {
       case HANDED_OVER_SHARD -> List.of(produced(FREEZE_HANDLER), produced(MOVE_HANDLER));
       case MOVED_SHARD -> List.of(produced(MOVE_HANDLER), blamed());
       case DID_NOT_REPLY ->
-          List.of(handled(Effect.ANY, ENTRY, SNAPSHOT), new Ran(Contract.RSM_KILL, Effect.ANY));
+          List.of(
+              handled(Effect.ANY, ENTRY, SNAPSHOT),
+              new Ran(Contract.RSM_KILL, Effect.ANY),
+              new ReaderEnded());
+      case DID_NOT_START -> List.of(new TookOver(Effect.START));
       case DID_NOT_RELEASE -> List.of(new Stored(START));
-      case DID_NOT_EXECUTE -> List.of(handled(Effect.DO_OP, ENTRY, SNAPSHOT));
+      case DID_NOT_EXECUTE -> List.of(handled(Effect.DO_OP, ENTRY, SNAPSHOT), new ReaderEnded());
       case DID_NOT_RESTORE -> List.of(handled(Effect.RESTORE, SNAPSHOT));
       case DID_NOT_TAKE_SNAPSHOT ->
           List.of(new Ran(Contract.RAFT_SNAPSHOT, Effect.SAVE), handled(Effect.SNAPSHOT, ENTRY));

@@ -7,8 +7,14 @@ import java.util.Optional;
  *
  * @param fact that role in words, such as {@code on S0 at 8.163 s: the failing call waits here}
  * @param execution the one that had the role; empty if only a stack trace shows the line
+ * @param link the other line that it has led to, skipped or supplied with a value
  */
-public record Lead(StackTraceElement place, Role role, String fact, Optional<Execution> execution) {
+public record Lead(
+    StackTraceElement place,
+    Role role,
+    String fact,
+    Optional<Execution> execution,
+    Optional<Link> link) {
 
   public enum Role {
     /** Threw the exception that failed the test, or made the call in which a check failed. */
@@ -64,14 +70,32 @@ public record Lead(StackTraceElement place, Role role, String fact, Optional<Exe
   }
 
   /** {@code step} is its position in the run. */
-  public record Execution(int step, int thread, long nanos) {}
+  public record Execution(int step, int thread, long nanos) {
+    private static Execution of(Step step) {
+      return new Execution(step.number, step.thread, step.nanos);
+    }
+  }
+
+  /** A line that was skipped has no execution. */
+  public record Link(StackTraceElement place, Optional<Execution> execution) {}
 
   static Lead at(Step step, Role role, String fact) {
     return at(step.site.place(), Optional.of(step), role, fact);
   }
 
   static Lead at(StackTraceElement place, Optional<Step> step, Role role, String fact) {
-    return new Lead(
-        place, role, fact, step.map(it -> new Execution(it.number, it.thread, it.nanos)));
+    return new Lead(place, role, fact, step.map(Execution::of), Optional.empty());
+  }
+
+  Lead before(Step later) {
+    return with(new Link(later.site.place(), Optional.of(Execution.of(later))));
+  }
+
+  Lead insteadOf(Site skipped) {
+    return with(new Link(skipped.place(), Optional.empty()));
+  }
+
+  private Lead with(Link other) {
+    return new Lead(place, role, fact, execution, Optional.of(other));
   }
 }

@@ -1,5 +1,6 @@
 package labkit.explain.code;
 
+import labkit.events.MessageJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,6 +27,8 @@ final class Moments {
     SHARD_REQUEST,
     /** A reply that travels as a request of its own. */
     ONE_WAY_REPLY,
+    /** Such a reply that rejects an AppendEntries. */
+    ONE_WAY_REJECTION,
 
     // One of its handlers has returned.
     VOTE_HANDLER,
@@ -51,7 +54,11 @@ final class Moments {
     SNAPSHOT_CALL,
     /** For the entry in question, if there is one. */
     START,
-    REFUSAL;
+    REFUSAL,
+
+    // Its getState() or start() has said that it is the leader.
+    LEADERSHIP,
+    ACCEPTANCE;
 
     boolean isHandler() {
       return compareTo(VOTE_HANDLER) >= 0 && compareTo(SERVICE_HANDLER) <= 0;
@@ -158,13 +165,21 @@ final class Moments {
           add(Point.SNAPSHOT, server, NO_PEER, "the snapshot through index " + index);
       case ContractEvent.SnapshotCalled it -> add(Point.SNAPSHOT_CALL, it.server(), NO_PEER, "");
       case ContractEvent.SubmitRefused it -> add(Point.REFUSAL, it.server(), NO_PEER, "");
-      case ContractEvent.StartReturned it when indexes.stream().allMatch(i -> i == it.index()) ->
-          add(
-              Point.START,
-              it.server(),
-              NO_PEER,
-              "start() returned index %d in term %d".formatted(it.index(), it.term()));
+      case ContractEvent.StartReturned it -> onStarted(it);
+      case Event.Accepted it -> add(Point.ACCEPTANCE, it.server(), NO_PEER, "");
+      case Event.StateObserved it when it.isLeader() ->
+          add(Point.LEADERSHIP, it.server(), NO_PEER, "");
       default -> {}
+    }
+  }
+
+  private void onStarted(ContractEvent.StartReturned start) {
+    if (start.index() > 0) {
+      add(Point.ACCEPTANCE, start.server(), NO_PEER, "");
+    }
+    if (indexes.stream().allMatch(it -> it == start.index())) {
+      String input = "start() returned index %d in term %d".formatted(start.index(), start.term());
+      add(Point.START, start.server(), NO_PEER, input);
     }
   }
 
@@ -177,6 +192,9 @@ final class Moments {
     if (rpc.isOneWayReply()) {
       areRepliesOneWay = true;
       add(Point.ONE_WAY_REPLY, rpc.from, rpc.to, "");
+      if (isRejection(sent.request())) {
+        add(Point.ONE_WAY_REJECTION, rpc.from, rpc.to, "");
+      }
     } else if (rpc.handlers.contains(Point.VOTE_HANDLER)) {
       add(Point.VOTE_REQUEST, rpc.from, rpc.to, "");
     } else if (rpc.handlers.contains(Point.RAFT_HANDLER)) {
@@ -237,7 +255,7 @@ final class Moments {
   private void onAnswered(Rpc rpc, Event.Answered answered) {
     List<Point> points = new ArrayList<>(rpc.handlers);
     if (points.contains(Point.APPEND_HANDLER)
-        && MessageFields.of(answered.reply()).isFalse("success")) {
+        && isRejection(answered.reply())) {
       points.remove(Point.ENTRIES_HANDLER);
       points.add(Point.REJECTING_HANDLER);
     }
@@ -255,6 +273,12 @@ final class Moments {
     for (Point point : points) {
       add(new Moment(point, rpc.to, rpc.from, nanos, input, thread, rpc.begin, reply, remark));
     }
+  }
+
+  /** The reply may be inside an envelope. */
+  private static boolean isRejection(MessageJson reply) {
+    return MessageFields.of(reply).isFalse("success")
+        || reply.truncated().text().contains("\"success\":false");
   }
 
   private void onReply(Rpc rpc) {

@@ -57,6 +57,18 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
         /* isHandedOver= */ false);
   }
 
+  /** The steps of the first other thread that has taken something which the call had stored. */
+  static Optional<Reaction> toHandOver(Recording recording, Step.Call call) {
+    return recording.between(call.first.number, call.first.number + MAX_SPAN).stream()
+        .filter(step -> step.thread != call.first.thread)
+        .filter(step ->
+            step.values().stream()
+                .flatMap(it -> Stream.ofNullable(it.from))
+                .anyMatch(it -> it.isStored && it.step.outermostCall().equals(call)))
+        .findFirst()
+        .map(it -> on(recording, it.thread, it.number));
+  }
+
   private boolean onlyHandsOver() {
     return !steps.isEmpty()
         && changes().findAny().isEmpty()

@@ -14,7 +14,7 @@ import labkit.events.OpenQuestion;
 import labkit.events.Violation;
 import labkit.explain.code.ActTracer.Scene;
 import labkit.explain.code.Lead.Role;
-import labkit.explain.code.Moments.Moment;
+
 import labkit.explain.code.Moments.Point;
 import labkit.usercode.UserCode;
 
@@ -63,11 +63,13 @@ final class Suspects {
             this::lostWakeup,
             this::ignoredKill,
             this::headline,
+            this::checkedAct,
             this::getter,
             this::result,
             this::ignoredReply,
             this::waitingCall,
-            this::failedCheck)
+            this::rejectedMessage,
+            this::lastCall)
         .map(Supplier::get)
         .filter(it -> !it.isEmpty())
         .findFirst()
@@ -192,14 +194,20 @@ final class Suspects {
     return tracer.leads();
   }
 
+  /** The write, and the test or the call that led to it. */
   private List<Lead> wrongWrite() {
     return symptom.wrongWrite.stream()
         .filter(it -> it.place().number < symptom.blamedEnd)
-        .map(it ->
-            facts.of(
-                it.place(),
-                Role.MISWROTE,
-                "the first wrong write: " + it.text() + callerOf(it.place())))
+        .flatMap(it -> {
+          Step write = it.place();
+          String remark = "the first wrong write: " + it.text() + callerOf(write);
+          return tracer(List.of())
+              .add(facts.of(write, Role.MISWROTE, remark), write)
+              .leads()
+              .stream()
+              .filter(lead -> lead.role() != Role.WROTE)
+              .limit(2);
+        })
         .toList();
   }
 
@@ -286,23 +294,28 @@ final class Suspects {
         .orElse(List.of());
   }
 
-  /** Without a violation, the check shows what was done: it names an act, or follows one. */
-  private List<Lead> failedCheck() {
-    Moment received =
-        symptom.moments.stream()
-            .filter(it -> it.thread() == symptom.failingThread && it.output() != null)
-            .filter(it -> it.point() == Point.ENTRY || it.point() == Point.SNAPSHOT)
-            .filter(it -> recording.endNanos() - it.nanos() <= Recording.MOMENT_NANOS)
-            .findFirst()
-            .orElse(null);
-    if (received != null) {
-      ActTracer tracer = tracer(List.of(received.server()));
-      tracer.traceOutput(received);
-      return leadsOf(received.point() == Point.SNAPSHOT ? tracer.trace(Act.COMPACTED) : tracer);
-    }
-    if (question.act().isPresent()) {
-      return leadsOf(tracer(symptom.servers).trace(question.act().get()));
-    }
+  /** What the failed check says that the solution did, or failed to do. */
+  private List<Lead> checkedAct() {
+    return question.act().map(it -> leadsOf(tracer(symptom.servers).trace(it))).orElse(List.of());
+  }
+
+  /** The test's own service has failed on the message that it has just received from Raft. */
+  private List<Lead> rejectedMessage() {
+    return symptom.moments.stream()
+        .filter(it -> it.thread() == symptom.failingThread && it.output() != null)
+        .filter(it -> it.point() == Point.ENTRY || it.point() == Point.SNAPSHOT)
+        .filter(it -> recording.endNanos() - it.nanos() <= Recording.MOMENT_NANOS)
+        .findFirst()
+        .map(received -> {
+          ActTracer tracer = tracer(List.of(received.server()));
+          tracer.traceOutput(received);
+          return leadsOf(received.point() == Point.SNAPSHOT ? tracer.trace(Act.COMPACTED) : tracer);
+        })
+        .orElse(List.of());
+  }
+
+  /** The test has failed after a call that no event records, such as getState(). */
+  private List<Lead> lastCall() {
     return recording
         .last(it -> it.thread == symptom.failingThread)
         .filter(_ -> question.violation().isEmpty() && stuckStage().isEmpty())

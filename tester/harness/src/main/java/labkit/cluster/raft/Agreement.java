@@ -24,6 +24,7 @@ final class Agreement {
 
   private long deadlineNanos = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
   private int firstServerToAsk;
+  private boolean wasAccepted;
 
   /** How long this agreement may take if a leader has to backtrack. */
   private Duration extendedTimeout = TOTAL_TIMEOUT;
@@ -32,6 +33,11 @@ final class Agreement {
     this.cluster = cluster;
     this.command = command;
     this.minServers = minServers;
+  }
+
+  /** Whether any leader has accepted the command. */
+  boolean wasAccepted() {
+    return wasAccepted;
   }
 
   private boolean isTimeLeft() {
@@ -108,6 +114,7 @@ final class Agreement {
                 ? cluster.start(server, command)
                 : Optional.empty();
         if (started.isPresent()) {
+          wasAccepted = true;
           return started;
         }
       }

@@ -1,5 +1,6 @@
 package labkit.cluster.raft;
 
+import labkit.events.Act;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.time.Duration;
@@ -150,6 +151,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
         return new Leading(leader, leaders.lastKey());
       }
     }
+    suspect(Act.DID_NOT_ELECT);
     throw CheckFailedError.fatal("expected one leader, got none");
   }
 
@@ -167,8 +169,8 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   public void checkNoLeader() {
     for (int server : servers().connected()) {
       if (state(server).filter(RaftState::isLeader).isPresent()) {
-        throw CheckFailedError.fatal(
-            "expected no leader among connected servers, but %d claims to be leader", server);
+        suspect(Act.BECAME_LEADER);
+        throw CheckFailedError.fatal("expected no leader among connected servers, but %d claims to be leader", server);
       }
     }
     run().passed("no leader among the connected servers");
@@ -225,6 +227,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
         cluster().operations().call("one(" + shown + ")", Request.Simple.OTHER);
     Optional<Integer> index = retries ? agreement.tryUntilAgreed() : agreement.tryOnce();
     if (index.isEmpty()) {
+      suspect(agreement.wasAccepted() ? Act.DID_NOT_AGREE : Act.DID_NOT_ACCEPT);
       throw CheckFailedError.fatal("one(%s) failed to reach agreement", shown);
     }
     running.done("index " + index.get());
@@ -257,8 +260,8 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     }
     int servers = nCommitted(index);
     if (servers < expectedServers) {
-      throw CheckFailedError.fatal(
-          "only %d servers committed at index %d; wanted %d", servers, index, expectedServers);
+      suspect(Act.DID_NOT_AGREE);
+      throw CheckFailedError.fatal("only %d servers committed at index %d; wanted %d", servers, index, expectedServers);
     }
     return Optional.of(appliedLog.command(index));
   }
@@ -272,6 +275,11 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
       Thread.sleep(POLL_INTERVAL);
     }
     return false;
+  }
+
+  /** Tells the report where to start, for a check that is about to fail. */
+  private void suspect(Act act) {
+    run().events().diagnosis().subjects().suspect(act);
   }
 
   // ---- AttackTarget: the workload for targeted fault injection
