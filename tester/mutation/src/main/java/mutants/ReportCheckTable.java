@@ -1,13 +1,13 @@
 package mutants;
 
-import labkit.mutation.RoleWitness;
-import labkit.explain.code.Lead;
-import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import labkit.explain.code.Lead;
 import labkit.mutation.CheckedRun;
 import labkit.mutation.Claim;
+import labkit.mutation.RoleWitness;
 import labkit.simulator.rewriting.RewrittenClassCache;
 
 /**
@@ -94,7 +94,7 @@ final class ReportCheckTable {
         "%s: %d false, %d upheld, %d unchecked%n",
         title,
         Collections.frequency(verdicts, Claim.Verdict.FALSE),
-          Collections.frequency(verdicts, Claim.Verdict.UPHELD),
-          Collections.frequency(verdicts, Claim.Verdict.UNCHECKED));
+        Collections.frequency(verdicts, Claim.Verdict.UPHELD),
+        Collections.frequency(verdicts, Claim.Verdict.UNCHECKED));
   }
 }

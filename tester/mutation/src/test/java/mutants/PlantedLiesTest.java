@@ -1,6 +1,5 @@
 package mutants;
 
-import labkit.events.MessageJson;
 import static labkit.timeline.CodeTrace.ABSENT;
 import static labkit.timeline.CodeTrace.OMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
+import labkit.events.MessageJson;
 import labkit.events.Request;
 import labkit.events.Subject;
 import labkit.events.ViolationKind;
@@ -206,8 +206,10 @@ class PlantedLiesTest {
   @Test
   void roleWitnessRefutesTheWrongEntryOnAThreadThatBelongsToNoCall() {
     String fact = ": this test ran (for entry %d)";
-    assertThat(roles(lead(Lead.Role.HANDLED, 2, 4, fact.formatted(7)))).containsExactly(Verdict.UPHELD);
-    assertThat(roles(lead(Lead.Role.HANDLED, 2, 4, fact.formatted(8)))).containsExactly(Verdict.FALSE);
+    assertThat(roles(lead(Lead.Role.HANDLED, 2, 4, fact.formatted(7))))
+        .containsExactly(Verdict.UPHELD);
+    assertThat(roles(lead(Lead.Role.HANDLED, 2, 4, fact.formatted(8))))
+        .containsExactly(Verdict.FALSE);
   }
 
   @Test
@@ -274,7 +276,8 @@ class PlantedLiesTest {
         for (int line = 20; line <= 22; line++) {
           for (String callee : lines.get(line - 20)) {
             visits.add(
-                new Visit(second * 1_000_000_000L, thread, "Raft.java", "adopt", line, line, callee));
+                new Visit(
+                    second * 1_000_000_000L, thread, "Raft.java", "adopt", line, line, callee));
           }
         }
       }

@@ -27,7 +27,7 @@ public final class SubjectTracker {
 
   private record Return(Call call, Thread thread, long nanos) {}
 
-  private record Suspicion(Act act, long nanos) {}
+  private record Suspicion(Act act, Optional<Integer> actor, long nanos) {}
 
   private final LongSupplier clock;
   private final Map<Integer, Pending> pending = new ConcurrentHashMap<>();
@@ -88,7 +88,12 @@ public final class SubjectTracker {
 
   /** Says what the solution has done, should the check that is in progress fail. */
   public void suspect(Act act) {
-    suspicion = new Suspicion(act, clock.getAsLong());
+    suspicion = new Suspicion(act, Optional.empty(), clock.getAsLong());
+  }
+
+  /** The same, if the check knows which server has done it. */
+  public void suspect(Act act, int server) {
+    suspicion = new Suspicion(act, Optional.of(server), clock.getAsLong());
   }
 
   /** What the check that failed the run had found the solution to have done, if it said so. */
@@ -103,10 +108,9 @@ public final class SubjectTracker {
 
   /** Call this on the thread that fails the test, which belongs to the server if there is one. */
   void onFailure(Optional<Integer> failingServer, @Nullable Harm harm) {
-    act =
-        Optional.ofNullable(suspicion)
-            .filter(it -> clock.getAsLong() - it.nanos < MAX_CHECK_NANOS)
-            .map(Suspicion::act);
+    Optional<Suspicion> recent =
+        Optional.ofNullable(suspicion).filter(it -> clock.getAsLong() - it.nanos < MAX_CHECK_NANOS);
+    act = recent.map(Suspicion::act);
     Subject known = blamed();
     if (known.equals(Subject.NONE) && failingServer.isEmpty()) {
       known = justReturned().or(() -> hanging(harm)).map(Subject::of).orElse(known);
@@ -114,7 +118,8 @@ public final class SubjectTracker {
     Optional<Integer> server = known.call().flatMap(it -> it.receiver().server());
     List<Integer> servers =
         known.servers().isEmpty()
-            ? server.or(() -> failingServer).stream().toList()
+            ? recent.flatMap(Suspicion::actor).or(() -> server).or(() -> failingServer).stream()
+                .toList()
             : known.servers();
     subject =
         new Subject(

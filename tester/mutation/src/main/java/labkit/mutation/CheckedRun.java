@@ -1,7 +1,5 @@
 package labkit.mutation;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.EventHooks;
@@ -99,7 +99,10 @@ public record CheckedRun(int seed, boolean hasFailed, List<String> report, List<
             .ifPresent(
                 it -> sightings.add(new Sighting(entry.nanos(), it.number(), entry.event()))));
     try (LineTrace trace =
-            new LineTrace(now -> !times.subSet(now - margin, now + margin + 1).isEmpty(), unrun, VISITS_TO_FOLLOW);
+            new LineTrace(
+                now -> !times.subSet(now - margin, now + margin + 1).isEmpty(),
+                unrun,
+                VISITS_TO_FOLLOW);
         FieldTrace fields = new FieldTrace(remarks.fields())) {
       runs.repeat(run);
       RoleWitness roles =

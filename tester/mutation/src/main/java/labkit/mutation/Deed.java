@@ -62,7 +62,9 @@ record Deed(String callees) implements Predicate<Visit> {
             find(
                 lead,
                 "(?:which|line) changes (\\w+)",
-                it -> String.join("|", assignment(it.group(1)), assignment(Visit.ELEMENT), MUTATORS)));
+                it ->
+                    String.join(
+                        "|", assignment(it.group(1)), assignment(Visit.ELEMENT), MUTATORS)));
   }
 
   private static String assignment(String field) {
@@ -71,6 +73,11 @@ record Deed(String callees) implements Predicate<Visit> {
 
   private static Optional<Deed> find(
       Lead lead, String words, Function<MatchResult, String> toCallees) {
-    return Pattern.compile(words).matcher(lead.fact()).results().findFirst().map(toCallees).map(Deed::new);
+    return Pattern.compile(words)
+        .matcher(lead.fact())
+        .results()
+        .findFirst()
+        .map(toCallees)
+        .map(Deed::new);
   }
 }

@@ -1,6 +1,5 @@
 package labkit.mutation;
 
-import java.util.Objects;
 import static labkit.mutation.SecondWitness.TOLERANCE_NANOS;
 
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,6 +39,7 @@ public final class RoleWitness {
   private static final Pattern FOR_INPUT =
       Pattern.compile(
           "\\b(?:for|after) (?:S(?<peer>\\d+)'s |entry (?<entry>\\d+)(?!\\d)"
+              + "|(?<call>the waiting call)|(?<start>the (?:re)?start)\\b|(?<client>a client's)"
               + "|the snapshot through index (?<snapshot>\\d+)|(?<method>\\w+)\\(\\))");
   private static final Pattern STATED_TIME = Pattern.compile(" by ([\\d.]+) s");
 
@@ -161,7 +162,8 @@ public final class RoleWitness {
    */
   private Verdict check(Lead lead, Execution run) {
     Statement statement = Statement.of(visits, lead.place(), run);
-    Verdict deed = Deed.statedBy(lead).map(it -> Verdict.of(statement.did(it))).orElse(Verdict.UNCHECKED);
+    Verdict deed =
+        Deed.statedBy(lead).map(it -> Verdict.of(statement.did(it))).orElse(Verdict.UNCHECKED);
     Verdict order =
         lead.link()
             .flatMap(this::statementOf)
@@ -230,7 +232,8 @@ public final class RoleWitness {
         .flatMap(link ->
             Deed.omittedBy(lead)
                 .map(effect ->
-                    Verdict.of(test.wasTestedWithout(it -> it.isOn(link.place()) && effect.test(it)))))
+                    Verdict.of(
+                        test.wasTestedWithout(it -> it.isOn(link.place()) && effect.test(it)))))
         .orElse(Verdict.UNCHECKED);
   }
 
@@ -240,8 +243,11 @@ public final class RoleWitness {
     if (!input.find()) {
       return Verdict.UNCHECKED;
     }
-    if (input.group("method") != null) {
-      String method = input.group("method");
+    if (input.group("call") != null) {
+      return call.map(it -> Verdict.of(it.nanos() <= run.nanos())).orElse(Verdict.FALSE);
+    }
+    String method = input.group("start") != null ? "<init>" : input.group("method");
+    if (method != null) {
       return Verdict.upheldIf(
           visits.stream()
               .filter(it -> it.thread().number() == run.thread())
@@ -252,8 +258,9 @@ public final class RoleWitness {
         sightings.stream().filter(it -> it.nanos <= run.nanos() + TOLERANCE_NANOS).toList();
     int server =
         visitsTo(lead, run.thread()).findFirst().orElseThrow().thread().server().orElse(-1);
-    if (input.group("peer") != null) {
-      return checkMessage(run, server, Integer.parseInt(input.group("peer")), earlier);
+    if (input.group("peer") != null || input.group("client") != null) {
+      int peer = Integer.parseInt(Objects.requireNonNullElse(input.group("peer"), "-1"));
+      return checkMessage(run, server, peer, earlier);
     }
     String index = Objects.requireNonNullElse(input.group("entry"), input.group("snapshot"));
     return Verdict.of(
@@ -356,8 +363,7 @@ public final class RoleWitness {
   }
 
   private Stream<Visit> visitsTo(Lead lead, int thread) {
-    return visits.stream()
-        .filter(it -> it.thread().number() == thread && it.isOn(lead.place()));
+    return visits.stream().filter(it -> it.thread().number() == thread && it.isOn(lead.place()));
   }
 
   private Stream<Sighting> sightingsOf(Class<? extends Event> kind) {

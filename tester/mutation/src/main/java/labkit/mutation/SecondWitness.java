@@ -30,7 +30,8 @@ public final class SecondWitness {
 
   // In each of these, group 1 is a field's name, and group 2 an optional index.
   private static final String FIELD = "(\\w+)(?:\\[(\\d+)])?";
-  private static final Pattern SET = Pattern.compile("^(?:the first wrong write: )?set " + FIELD + " to (?!an )([-\\w]+)");
+  private static final Pattern SET =
+      Pattern.compile("^(?:the first wrong write: )?set " + FIELD + " to (?!an )([-\\w]+)");
   private static final Pattern READ =
       Pattern.compile(FIELD + " = ([-\\w]+) from (?:[^=]*? at ([\\d.]+) s)?");
   private static final Pattern LOWERED =
@@ -128,7 +129,9 @@ public final class SecondWitness {
         own.isEmpty()
             ? Stream.of(Verdict.FALSE)
             : Stream.of(
-                    found(CALLED, remark).map(name -> Verdict.of(own.stream().anyMatch(it -> it.callee().equals(name)))),
+                    found(CALLED, remark)
+                        .map(name ->
+                            Verdict.of(own.stream().anyMatch(it -> it.callee().equals(name)))),
                     // The call may have begun before the trace did.
                     found(CALLER, remark)
                         .map(line ->

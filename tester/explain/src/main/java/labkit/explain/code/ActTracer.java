@@ -45,7 +45,7 @@ final class ActTracer {
   private final Recording recording;
   private final Symptom symptom;
   private final Facts facts;
-  
+
   /** Changes while a clue is followed on another server. */
   private Scene scene;
 
@@ -98,7 +98,9 @@ final class ActTracer {
   private Lead describe(Input input) {
     Value write = input.write();
     String reader = input.reader().site.describeFrom(write.step.site);
-    return facts.ofChange(write, Role.WROTE, ", which " + reader + " read" + calledFrom(write)).before(input.reader());
+    return facts
+        .ofChange(write, Role.WROTE, ", which " + reader + " read" + calledFrom(write))
+        .before(input.reader());
   }
 
   private static String calledFrom(Value write) {
@@ -145,7 +147,7 @@ final class ActTracer {
       case Clue.TookOver(Effect due) ->
           new Starts(recording, symptom)
               .waitOfFailedCall()
-              .flatMap(it -> Reaction.toHandOver(recording, it.outermostCall()))
+              .flatMap(it -> Reaction.of(recording, it.outermostCall().first).takeOver(recording))
               .ifPresent(it -> traceReaction(it, "the waiting call", due));
       case Clue.AtSender(Point point, Clue there) ->
           moments(List.of(point), this::isActor)
@@ -216,9 +218,12 @@ final class ActTracer {
         .filter(it -> conditions.stream().noneMatch(known -> known.call.equals(it.call)))
         .limit(MAX_CONDITIONS_FOLLOWED)
         .forEachOrdered(conditions::add);
-    if (conditions.stream().allMatch(it -> it.call.equals(step.call))) {
-      describeCaller(step).ifPresent((conditions.isEmpty() ? leads : background)::add);
-    }
+    // If a line's caller has no test in its way, the call itself is what let it run.
+    boolean hasOwnTest = conditions.stream().anyMatch(it -> it.call.equals(step.call));
+    callerOf(step)
+        .filter(caller -> conditions.stream().noneMatch(it -> it.call.equals(caller.call)))
+        .map(it -> describeCall(it, step))
+        .ifPresent((hasOwnTest ? background : leads)::add);
     for (Step test : conditions) {
       boolean isNearest = test.equals(conditions.getFirst());
       (isNearest ? leads : background).add(describeCondition(test, step));
@@ -230,18 +235,21 @@ final class ActTracer {
   }
 
   private Lead describeCondition(Step test, Step allowed) {
-    return facts.withValues(
-        test, Role.ALLOWED, "this test led to " + allowed.site.describeFrom(test.site)).before(allowed);
+    return facts
+        .withValues(test, Role.ALLOWED, "this test led to " + allowed.site.describeFrom(test.site))
+        .before(allowed);
   }
 
-  /** If no caller has a test in a line's way, it ran because its method was called. */
-  private Optional<Lead> describeCaller(Step step) {
+  private static Optional<Step> callerOf(Step step) {
     return Dependences.lineage(step).stream()
         .filter(it -> !it.site.method.sourceName.equals(step.site.method.sourceName))
         .filter(it -> !it.site.method.isGenerated() && !it.site.method.isConstructor())
-        .findFirst()
-        .map(it ->
-            facts.of(it, Role.ALLOWED, "this call led to " + step.site.describeFrom(it.site)).before(step));
+        .findFirst();
+  }
+
+  private Lead describeCall(Step call, Step allowed) {
+    String remark = "this call led to " + allowed.site.describeFrom(call.site);
+    return facts.of(call, Role.ALLOWED, remark).before(allowed);
   }
 
   private boolean traceBlamed() {
@@ -277,7 +285,8 @@ final class ActTracer {
       case VOTE_REQUEST -> traceOutput(step, Role.ACTED, "sent", "the vote request");
       case RAFT_REQUEST, SHARD_REQUEST ->
           traceOutput(step, Role.ACTED, "sent", "the request to S" + moment.peer());
-      case ONE_WAY_REPLY -> traceOutput(step, Role.ACTED, "sent", "the reply to S" + moment.peer());
+      case ONE_WAY_REPLY, ONE_WAY_REJECTION ->
+          traceOutput(step, Role.ACTED, "sent", "the reply to S" + moment.peer());
       case SAVE -> traceOutput(step, Role.ACTED, "saved", "the state");
       case ENTRY, SNAPSHOT -> traceOutput(step, Role.ACTED, "delivered", moment.input());
       case SNAPSHOT_CALL -> add(facts.withValues(step, Role.ACTED, "called snapshot()"), step);
@@ -413,7 +422,9 @@ final class ActTracer {
                   occasion,
                   skip.effect().describeFrom(skip.test().site),
                   effect.describeAt(skip.effect()));
-      addTest(facts.withValues(skip.test(), Role.SKIPPED, remark).insteadOf(skip.effect()), skip.test());
+      addTest(
+          facts.withValues(skip.test(), Role.SKIPPED, remark).insteadOf(skip.effect()),
+          skip.test());
     }
     return skip != null;
   }
@@ -463,14 +474,18 @@ final class ActTracer {
     // A constructor, a reader thread and snapshot() all call into other layers.
     String layer = steps.getFirst().site.method.packageName();
     Predicate<Step> isOwn = it -> it.site.method.packageName().equals(layer);
+    // What a helper tests and changes is usually bookkeeping.
+    Predicate<Step> isInHandler = it -> it.call.equals(steps.getFirst().call);
     List<Value> changes = reaction.changes().filter(it -> isOwn.test(it.step)).toList();
     Optional<Value> change =
-        Stream.<Predicate<Step>>of(
-                it -> due.isAt(it.site), it -> it.call.equals(steps.getFirst().call), _ -> true)
+        Stream.<Predicate<Step>>of(it -> due.isAt(it.site), isInHandler, isOwn)
             .flatMap(isWanted -> changes.reversed().stream().filter(it -> isWanted.test(it.step)))
             .findFirst();
     Optional<Step> test =
-        steps.reversed().stream().filter(isOwn).filter(Dependences::isDecision).findFirst();
+        Stream.of(isInHandler, isOwn)
+            .flatMap(it -> steps.reversed().stream().filter(it))
+            .filter(Dependences::isDecision)
+            .findFirst();
     if (change.isPresent() && due.isAt(change.get().step.site)) {
       add(facts.ofChange(change.get(), Role.HANDLED, " for " + input), change.get().step);
       return;

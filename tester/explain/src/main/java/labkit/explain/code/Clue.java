@@ -1,17 +1,12 @@
 package labkit.explain.code;
 
-import java.lang.classfile.Opcode;
-import static labkit.explain.code.Moments.Point.ONE_WAY_REJECTION;
-import java.lang.classfile.instruction.NewObjectInstruction;
-import java.lang.classfile.instruction.FieldInstruction;
-import java.util.stream.Stream;
-import java.util.function.BiFunction;
 import static labkit.explain.code.Moments.Point.APPEND_HANDLER;
 import static labkit.explain.code.Moments.Point.ENTRIES_HANDLER;
 import static labkit.explain.code.Moments.Point.ENTRY;
 import static labkit.explain.code.Moments.Point.FREEZE_HANDLER;
 import static labkit.explain.code.Moments.Point.INSTALL_HANDLER;
 import static labkit.explain.code.Moments.Point.MOVE_HANDLER;
+import static labkit.explain.code.Moments.Point.ONE_WAY_REJECTION;
 import static labkit.explain.code.Moments.Point.ONE_WAY_REPLY;
 import static labkit.explain.code.Moments.Point.RAFT_HANDLER;
 import static labkit.explain.code.Moments.Point.RAFT_REQUEST;
@@ -29,8 +24,13 @@ import static labkit.explain.code.Moments.Point.VOTE_HANDLER;
 import static labkit.explain.code.Moments.Point.VOTE_REPLY;
 import static labkit.explain.code.Moments.Point.VOTE_REQUEST;
 
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import labkit.events.Act;
 import labkit.explain.code.Moments.Point;
 
@@ -130,11 +130,13 @@ sealed interface Clue {
           : site.expressions.stream().anyMatch(this::isCall);
     }
 
-    /** Those of its method, its constants and the classes that it instantiates. */
+    /** Those of its method, and of the constants and new objects on its line. */
     private static Stream<String> namesIn(Site site) {
       return Stream.concat(
           Stream.of(site.method.name),
-          site.code.stream()
+          site.method.sites.stream()
+              .filter(site::isOnLineOf)
+              .flatMap(it -> it.code.stream())
               .map(instruction ->
                   switch (instruction) {
                     case FieldInstruction it when it.opcode() == Opcode.GETSTATIC ->
@@ -278,8 +280,8 @@ sealed interface Clue {
       case DID_NOT_AGREE -> List.of(new HeldUp((standstill, _) -> standstill.afterStart()));
       case DID_NOT_CATCH_UP ->
           List.of(
-              new HeldUp(
-                  (standstill, servers) -> standstill.behind(servers.getFirst(), servers.getLast())));
+              new HeldUp((standstill, servers) ->
+                  standstill.behind(servers.getFirst(), servers.getLast())));
       case ANSWERED -> List.of(blamed());
       case ANSWERED_AFTER_RECOVERY ->
           List.of(

@@ -1,6 +1,5 @@
 package labkit.explain.code;
 
-import labkit.events.MessageJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import labkit.events.ContractEvent;
 import labkit.events.Event;
+import labkit.events.MessageJson;
 import labkit.events.Violation;
 import labkit.messages.MessageFields;
 import labkit.messages.RaftMessage;
@@ -254,8 +254,7 @@ final class Moments {
 
   private void onAnswered(Rpc rpc, Event.Answered answered) {
     List<Point> points = new ArrayList<>(rpc.handlers);
-    if (points.contains(Point.APPEND_HANDLER)
-        && isRejection(answered.reply())) {
+    if (points.contains(Point.APPEND_HANDLER) && isRejection(answered.reply())) {
       points.remove(Point.ENTRIES_HANDLER);
       points.add(Point.REJECTING_HANDLER);
     }

@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 /**
  * The steps with which a server has reacted to one input, oldest first.
  *
- * @param isHandedOver whether they are not on the thread that received the input
+ * @param receiver the thread that received the input, which may have handed it to another
  */
-record Reaction(List<Step> steps, boolean isHandedOver) {
+record Reaction(List<Step> steps, int receiver) {
 
   /** How many steps of the whole run a reaction may span. */
   private static final int MAX_SPAN = 30_000;
@@ -20,6 +20,11 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
 
   /** A thread's steps from a number on, until it comes back for its next input. */
   static Reaction on(Recording recording, int thread, int begin) {
+    Reaction own = new Reaction(turnOf(recording, thread, begin), thread);
+    return own.onlyHandsOver() ? own.continuation(recording).orElse(own) : own;
+  }
+
+  private static List<Step> turnOf(Recording recording, int thread, int begin) {
     List<Step> steps = new ArrayList<>();
     for (Step step : recording.between(begin, begin + MAX_SPAN)) {
       if (step.thread == thread) {
@@ -36,8 +41,7 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
         steps.add(step);
       }
     }
-    Reaction own = new Reaction(steps, /* isHandedOver= */ false);
-    return own.onlyHandsOver() ? own.continuation(recording).orElse(own) : own;
+    return steps;
   }
 
   private static boolean restartsLoopAround(Step step, Step first) {
@@ -54,19 +58,33 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
         recording.between(first.number, end).stream()
             .filter(it -> it.thread == first.thread)
             .toList(),
-        /* isHandedOver= */ false);
+        first.thread);
   }
 
-  /** The steps of the first other thread that has taken something which the call had stored. */
-  static Optional<Reaction> toHandOver(Recording recording, Step.Call call) {
-    return recording.between(call.first.number, call.first.number + MAX_SPAN).stream()
-        .filter(step -> step.thread != call.first.thread)
+  /** The turn of the first other thread that has taken something which these steps had stored. */
+  Optional<Reaction> takeOver(Recording recording) {
+    return laterSteps(recording)
         .filter(step ->
             step.values().stream()
                 .flatMap(it -> Stream.ofNullable(it.from))
-                .anyMatch(it -> it.isStored && it.step.outermostCall().equals(call)))
+                .anyMatch(it -> it.isStored && contains(it.step)))
         .findFirst()
-        .map(it -> on(recording, it.thread, it.number));
+        .map(it -> new Reaction(turnOf(recording, it.thread, it.number), receiver));
+  }
+
+  private Stream<Step> laterSteps(Recording recording) {
+    return steps.stream()
+        .limit(1)
+        .flatMap(first -> recording.between(first.number, first.number + MAX_SPAN).stream())
+        .filter(it -> it.thread != receiver);
+  }
+
+  private boolean contains(Step step) {
+    return step.thread == receiver && steps.contains(step);
+  }
+
+  boolean isHandedOver() {
+    return !steps.isEmpty() && steps.getFirst().thread != receiver;
   }
 
   private boolean onlyHandsOver() {
@@ -79,14 +97,12 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
 
   /** The first call on another thread, such as an event loop, that is given this one's input. */
   private Optional<Reaction> continuation(Recording recording) {
-    Step first = steps.getFirst();
-    return recording.between(first.number, first.number + MAX_SPAN).stream()
-        .filter(it -> it.position == 0 && it.thread != first.thread && it.server == first.server)
-        .filter(it ->
-            linksOfArguments(it)
-                .anyMatch(link -> link.step.thread == first.thread && steps.contains(link.step)))
+    return laterSteps(recording)
+        .filter(it -> it.position == 0 && it.server == steps.getFirst().server)
+        .filter(it -> linksOfArguments(it).anyMatch(link -> contains(link.step)))
         .findFirst()
-        .map(it -> new Reaction(of(recording, it).steps, /* isHandedOver= */ true));
+        .map(it -> new Reaction(of(recording, it).steps, receiver))
+        .or(() -> takeOver(recording));
   }
 
   /** The last method that was given the message, which a callback or an event loop passes on. */
@@ -97,7 +113,9 @@ record Reaction(List<Step> steps, boolean isHandedOver) {
             linksOfArguments(it)
                 .anyMatch(link ->
                     link.step.server != it.server
-                        || (isHandedOver && link.step.equals(steps.getFirst()))))
+                        || (isHandedOver()
+                            && (link.step.thread == receiver
+                                || link.step.equals(steps.getFirst())))))
         .findFirst()
         .map(it -> of(recording, it));
   }

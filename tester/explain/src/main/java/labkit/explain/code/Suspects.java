@@ -14,7 +14,6 @@ import labkit.events.OpenQuestion;
 import labkit.events.Violation;
 import labkit.explain.code.ActTracer.Scene;
 import labkit.explain.code.Lead.Role;
-
 import labkit.explain.code.Moments.Point;
 import labkit.usercode.UserCode;
 
@@ -31,6 +30,8 @@ final class Suspects {
   private static final int MAX_ROWS = 12;
 
   private static final int FACT_COLUMNS = 112;
+
+  private static final int MAX_LINES_OF_WRONG_WRITE = 3;
 
   private static final Set<Role> SUPPORTING =
       Set.of(Role.ACTED, Role.ALLOWED, Role.WROTE, Role.HANDLED, Role.SKIPPED);
@@ -194,7 +195,7 @@ final class Suspects {
     return tracer.leads();
   }
 
-  /** The write, and the test or the call that led to it. */
+  /** The write, and the nearest tests or calls that led to it. */
   private List<Lead> wrongWrite() {
     return symptom.wrongWrite.stream()
         .filter(it -> it.place().number < symptom.blamedEnd)
@@ -206,7 +207,7 @@ final class Suspects {
               .leads()
               .stream()
               .filter(lead -> lead.role() != Role.WROTE)
-              .limit(2);
+              .limit(MAX_LINES_OF_WRONG_WRITE);
         })
         .toList();
   }

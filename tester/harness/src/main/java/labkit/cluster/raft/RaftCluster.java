@@ -1,6 +1,5 @@
 package labkit.cluster.raft;
 
-import labkit.events.Act;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.time.Duration;
@@ -17,7 +16,9 @@ import labkit.cluster.Cluster;
 import labkit.cluster.environment.OperationRecorder;
 import labkit.cluster.guarantees.CommandText;
 import labkit.cluster.raft.RaftService.SnapshotPlan;
+import labkit.events.Act;
 import labkit.events.Request;
+import labkit.events.SubjectTracker;
 import org.apiguardian.api.API;
 import raft.RaftPeer;
 import raft.RaftState;
@@ -151,7 +152,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
         return new Leading(leader, leaders.lastKey());
       }
     }
-    suspect(Act.DID_NOT_ELECT);
+    subjects().suspect(Act.DID_NOT_ELECT);
     throw CheckFailedError.fatal("expected one leader, got none");
   }
 
@@ -169,8 +170,9 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   public void checkNoLeader() {
     for (int server : servers().connected()) {
       if (state(server).filter(RaftState::isLeader).isPresent()) {
-        suspect(Act.BECAME_LEADER);
-        throw CheckFailedError.fatal("expected no leader among connected servers, but %d claims to be leader", server);
+        subjects().suspect(Act.BECAME_LEADER, servers().id(server));
+        throw CheckFailedError.fatal(
+            "expected no leader among connected servers, but %d claims to be leader", server);
       }
     }
     run().passed("no leader among the connected servers");
@@ -227,7 +229,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
         cluster().operations().call("one(" + shown + ")", Request.Simple.OTHER);
     Optional<Integer> index = retries ? agreement.tryUntilAgreed() : agreement.tryOnce();
     if (index.isEmpty()) {
-      suspect(agreement.wasAccepted() ? Act.DID_NOT_AGREE : Act.DID_NOT_ACCEPT);
+      subjects().suspect(agreement.wasAccepted() ? Act.DID_NOT_AGREE : Act.DID_NOT_ACCEPT);
       throw CheckFailedError.fatal("one(%s) failed to reach agreement", shown);
     }
     running.done("index " + index.get());
@@ -260,8 +262,9 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     }
     int servers = nCommitted(index);
     if (servers < expectedServers) {
-      suspect(Act.DID_NOT_AGREE);
-      throw CheckFailedError.fatal("only %d servers committed at index %d; wanted %d", servers, index, expectedServers);
+      subjects().suspect(Act.DID_NOT_AGREE);
+      throw CheckFailedError.fatal(
+          "only %d servers committed at index %d; wanted %d", servers, index, expectedServers);
     }
     return Optional.of(appliedLog.command(index));
   }
@@ -277,9 +280,9 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return false;
   }
 
-  /** Tells the report where to start, for a check that is about to fail. */
-  private void suspect(Act act) {
-    run().events().diagnosis().subjects().suspect(act);
+  /** A check that is about to fail uses this to tell the report where to start. */
+  private SubjectTracker subjects() {
+    return run().events().diagnosis().subjects();
   }
 
   // ---- AttackTarget: the workload for targeted fault injection
