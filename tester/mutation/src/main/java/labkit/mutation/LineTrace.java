@@ -147,8 +147,11 @@ public final class LineTrace implements AutoCloseable {
     if (isInTime) {
       followed.put(thread, visitsToFollow);
     }
-    return followed.computeIfPresent(thread, (_, left) -> left > 0 ? left - 1 : null) != null
-        || watchedLines.contains(line);
+    int left = followed.getOrDefault(thread, 0);
+    if (left > 0) {
+      followed.put(thread, left - 1);
+    }
+    return left > 0 || watchedLines.contains(line);
   }
 
   /**

@@ -291,10 +291,11 @@ public final class RoleWitness {
           requests.put(copy.rpc(), copy);
           all.add(copy);
         }
-        case Event.Delivered(long rpc, int _) when requests.containsKey(rpc) -> {
-          all.add(requests.get(rpc));
+        case Event.Delivered(long rpc, int _) -> {
+          List<Event.Sent> request = Optional.ofNullable(requests.get(rpc)).stream().toList();
+          all.addAll(request);
           if (it.thread == run.thread()) {
-            own.add(requests.get(rpc));
+            own.addAll(request);
           }
         }
         default -> {}
