@@ -16,7 +16,9 @@ import labkit.cluster.Cluster;
 import labkit.cluster.environment.OperationRecorder;
 import labkit.cluster.guarantees.CommandText;
 import labkit.cluster.raft.RaftService.SnapshotPlan;
+import labkit.events.Act;
 import labkit.events.Request;
+import labkit.events.SubjectTracker;
 import org.apiguardian.api.API;
 import raft.RaftPeer;
 import raft.RaftState;
@@ -141,6 +143,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget, Scen
         return new Leading(leader, leaders.lastKey());
       }
     }
+    subjects().suspect(Act.DID_NOT_ELECT);
     throw CheckFailedError.fatal("expected one leader, got none");
   }
 
@@ -158,6 +161,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget, Scen
   public void checkNoLeader() {
     for (int server : servers().connected()) {
       if (state(server).filter(RaftState::isLeader).isPresent()) {
+        subjects().suspect(Act.BECAME_LEADER, servers().id(server));
         throw CheckFailedError.fatal(
             "expected no leader among connected servers, but %d claims to be leader", server);
       }
@@ -216,6 +220,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget, Scen
         cluster().operations().call("one(" + shown + ")", Request.Simple.OTHER);
     Optional<Integer> index = retries ? agreement.tryUntilAgreed() : agreement.tryOnce();
     if (index.isEmpty()) {
+      subjects().suspect(agreement.wasAccepted() ? Act.DID_NOT_AGREE : Act.DID_NOT_ACCEPT);
       throw CheckFailedError.fatal("one(%s) failed to reach agreement", shown);
     }
     running.done("index " + index.get());
@@ -248,6 +253,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget, Scen
     }
     int servers = nCommitted(index);
     if (servers < expectedServers) {
+      subjects().suspect(Act.DID_NOT_AGREE);
       throw CheckFailedError.fatal(
           "only %d servers committed at index %d; wanted %d", servers, index, expectedServers);
     }
@@ -263,6 +269,11 @@ public final class RaftCluster extends RaftServers implements AttackTarget, Scen
       Thread.sleep(POLL_INTERVAL);
     }
     return false;
+  }
+
+  /** A check that is about to fail uses this to tell the report where to start. */
+  private SubjectTracker subjects() {
+    return run().events().diagnosis().subjects();
   }
 
   // ---- AttackTarget: the workload for targeted fault injection
