@@ -29,6 +29,11 @@ public final class RecordedClerk extends RecordedStore implements AutoCloseable 
     return new RecordedClerk(client, cluster, ends, factory.make(ends.ends()), history);
   }
 
+  @Override
+  protected void onReturned() {
+    cluster.run().requirements().ifPresent(it -> it.onLeaderNamed(client(), clerk.leader()));
+  }
+
   /** The server that the clerk believes to be the leader. */
   public int leader() {
     int leader = clerk.leader();

@@ -1,5 +1,8 @@
 package labkit.labs.rsm;
 
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,7 +48,8 @@ public final class LedgerCluster implements AttackTarget {
 
   private static final Duration ELECTION = Requirement.EXECUTION.limit(); // 10 s
   private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
-  private static final int MAX_LEADERS = 5;
+  private static final Duration KILL_LIMIT = Duration.ofSeconds(2);
+ private static final int MAX_LEADERS = 5;
   private static final int MAX_BACKLOG = 100;
 
   /** The Raft state may reach this many times maxRaftState. */
@@ -67,6 +71,9 @@ public final class LedgerCluster implements AttackTarget {
 
   /** The replicas on which {@link #kill} has been called. */
   private final Queue<Member> killed = new ConcurrentLinkedQueue<>();
+
+  /** The latest call to each server's kill(). */
+  private final Map<Integer, Future<?>> killCalls = new TreeMap<>();
 
   public LedgerCluster(RsmPeer.Factory factory, int maxRaftState, String title) {
     this(factory, SERVERS, maxRaftState, title);
@@ -230,11 +237,7 @@ public final class LedgerCluster implements AttackTarget {
     killed.add(member);
     Guarantees.of(servers()).ifPresent(it -> it.onKill(server));
     servers().disconnect(server);
-    var _ =
-        cluster
-            .run()
-            .fork(
-                "kill",
+    Future<?> call = cluster.run().fork("kill",
                 () ->
                     servers()
                         .ask(
@@ -242,7 +245,8 @@ public final class LedgerCluster implements AttackTarget {
                             () -> {
                               member.rsm.kill();
                               return member;
-                            }));
+ }));
+ killCalls.put(server, call);
   }
 
   /** Gives another maxRaftState to the servers that start from now on. */
@@ -258,9 +262,15 @@ public final class LedgerCluster implements AttackTarget {
     servers().startAll();
   }
 
-  public void restartKilled() {
+  /** Call this once no thread is stalled, because it also checks that kill() returns. */
+  public void restartKilled() throws InterruptedException {
     for (int server : servers().all()) {
       if (killed.contains(members.get(server))) {
+        Future<?> call = killCalls.get(server);
+        if (call != null && !call.isDone() && !Await.until(KILL_LIMIT, call::isDone)) {
+          throw CheckFailedError.fatal(
+              "kill() on server %d has not returned after %d s", server, KILL_LIMIT.toSeconds());
+        }
         servers().crash(server);
         servers().start(server);
       }

@@ -1,5 +1,8 @@
 package mutants;
 
+import java.util.Map;
+import java.util.Set;
+import java.util.HashSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -24,7 +27,8 @@ class RequirementsTest {
   private static final Path TABLES = Path.of("tester/it/src/test/resources/requirements.txt");
 
   private static final Pattern ROW = Pattern.compile("(?m)^(.+) \\| (.+)$");
-  private static final Pattern MUTANT = Pattern.compile("`([^`]+)`");
+  private static final Pattern DECLARATION = Pattern.compile("(?:class|record|void) ([A-Z]\\w+)");
+ private static final Pattern MUTANT = Pattern.compile("`([^`]+)`");
   private static final Pattern LIST_ITEM = Pattern.compile("(?m)^(?:\\*|\\d+\\.) (.+(?:\n +.+)*)");
 
   private static final Pattern DEADLINE_TABLE =
@@ -64,6 +68,23 @@ class RequirementsTest {
   void everyRequirementHasARow(int lab) throws IOException {
     assertThat(rowsFor(lab).stream().flatMap(row -> row.requirement().stream()))
         .containsExactlyElementsOf(requirementsOf(lab));
+  }
+
+  /** CircumstancesTest shows that the graded runs do reach each stake. */
+  @Test
+  void everyRequirementHasAStakeAndACheckThatExists() throws IOException {
+    Set<String> names = new HashSet<>();
+    for (String folder : List.of("src/test/java", "tester/harness/src/main/java", "tester/grading/src/main/java")) {
+      try (Stream<Path> files = Files.walk(Path.of(folder))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          names.addAll(findAll(DECLARATION, Files.readString(file)));
+        }
+      }
+    }
+    Map<Requirement, String> checks = Cells.read().checks();
+
+    assertThat(checks).as("the requirements in %s", Cells.FILE).containsOnlyKeys(Requirement.values());
+    assertThat(checks.values()).filteredOn(it -> !names.contains(it)).isEmpty();
   }
 
   @ParameterizedTest

@@ -42,7 +42,8 @@ final class Cells {
   }
 
   private final Map<Requirement, String> firstParts = new EnumMap<>(Requirement.class);
-  private final List<Rule> rules = new ArrayList<>();
+  private final Map<Requirement, String> checks = new EnumMap<>(Requirement.class);
+ private final List<Rule> rules = new ArrayList<>();
 
   private Cells() {}
 
@@ -53,26 +54,42 @@ final class Cells {
   /** Throws an IllegalArgumentException for a line that means nothing. */
   static Cells parse(List<String> lines) {
     Cells cells = new Cells();
-    Optional<Excuse> excuse = Optional.empty();
+    String heading = "";
+    boolean isFirst = false;
     for (String line : lines) {
       List<String> words = List.of(StringUtils.split(line, " :"));
       if (words.isEmpty() || line.startsWith("#")) {
         continue;
       }
-      if (line.startsWith(" ")) {
-        Validate.isTrue(excuse.isPresent(), "'%s' does not follow a reason", line);
-        Rule rule = new Rule(excuse.orElseThrow(), words);
+      if (!line.startsWith(" ")) {
+        heading = words.getFirst();
+      } else if (heading.matches("\\d[A-Z]")) {
+        Requirement requirement = cells.addCheck(words);
+        if (isFirst) {
+          cells.firstParts.put(requirement, heading);
+        }
+      } else if (heading.equals("unmeasured")) {
+        cells.addCheck(words);
+      } else {
+        Rule rule = new Rule(Excuse.valueOf(StringUtils.toRootUpperCase(heading)), words);
         Validate.isTrue(cells.all().stream().anyMatch(rule::matches), "'%s' is no cell", line);
         cells.rules.add(rule);
-      } else if (line.matches("\\d[A-Z]:.*")) {
-        for (String name : words.subList(1, words.size())) {
-          cells.firstParts.put(Requirement.valueOf(name), words.getFirst());
-        }
-      } else {
-        excuse = Optional.of(Excuse.valueOf(StringUtils.toRootUpperCase(words.getFirst())));
       }
+      isFirst = !line.startsWith(" ");
     }
     return cells;
+  }
+
+  private Requirement addCheck(List<String> words) {
+    Validate.isTrue(words.size() == 2, "%s is not a requirement and its check", words);
+    Requirement requirement = Requirement.valueOf(words.getFirst());
+    Validate.isTrue(checks.put(requirement, words.getLast()) == null, "%s is listed twice", requirement);
+    return requirement;
+  }
+
+  /** The class or the test that checks each requirement. */
+  Map<Requirement, String> checks() {
+    return Map.copyOf(checks);
   }
 
   List<Cell> all() {

@@ -31,15 +31,31 @@ class CellsTest {
 
   @Test
   void anExcuseCoversEachCellThatHasAllOfItsNames() {
-    Cells cells = Cells.parse(List.of("3B: COMMIT", "open: no test does this", "  COMMIT REPLY"));
+    Cells cells = Cells.parse(List.of("3B: a leader accepts a command", "  COMMIT LogChecks", "open: no test does this", "  COMMIT REPLY"));
 
     assertThat(cells.excuseFor(new Cell(COMMIT, STREAM, REPLY))).contains(Cells.Excuse.OPEN);
     assertThat(cells.excuseFor(new Cell(COMMIT, STREAM, RESTART))).isEmpty();
   }
 
   @Test
+  void requirementsWithOneStakeShareTheCellsOfTheFirst() {
+    Cells cells =
+        Cells.parse(
+            List.of("3B: when", "  COMMIT A", "  RESEND B", "unmeasured: why", "  ELECTION C"));
+
+    assertThat(cells.all()).extracting(Cell::requirement).containsOnly(COMMIT);
+    assertThat(cells.checks().values()).containsExactlyInAnyOrder("A", "B", "C");
+  }
+
+  @Test
+  void refusesASecondCheckForARequirement() {
+    assertThatThrownBy(() -> Cells.parse(List.of("3B: when", "  COMMIT A", "  COMMIT B")))
+        .hasMessageContaining("listed twice");
+  }
+
+  @Test
   void refusesAnExcuseThatCoversNothing() {
-    assertThatThrownBy(() -> Cells.parse(List.of("3B: COMMIT", "open: why", "  COMMIT REPLAY")))
+    assertThatThrownBy(() -> Cells.parse(List.of("3B: a leader accepts a command", "  COMMIT LogChecks", "open: why", "  COMMIT REPLAY")))
         .hasMessageContaining("is no cell");
   }
 }

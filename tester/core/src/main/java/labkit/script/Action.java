@@ -268,6 +268,9 @@ public sealed interface Action {
   /** Disconnects a server and calls its kill(), without interrupting any thread. */
   record Kill(int server) implements Action {}
 
+  /** Kills every running server in Lab 3, and checks that they stop. */
+  record ShutDown() implements Action {}
+
   /** Servers that start from now on get this {@code maxRaftState}, which is -1 for none. */
   record ChangeMaxRaftState(int bytes) implements Action {}
 

@@ -64,6 +64,34 @@ class ChoiceTableTest {
   }
 
   @Test
+  void aThinnedTableKeepsItsNumbersAndEveryThreeOptionsStillMeet() {
+    String choices = "Which?\n- => a\n- => b\n- => c\n".repeat(5);
+    String more = "table sample 4A continued\nlast";
+    List<Scenario> kept =
+        ChoiceTable.scenarios(ChoiceTable.parse("table sample 4A thinned\n" + choices + more));
+
+    assertThat(kept).hasSizeLessThan(60).isSubsetOf(scenarios(choices + more));
+    assertThat(kept.getLast().number()).isEqualTo(244);
+    List<Scenario> own = kept.subList(0, kept.size() - 1);
+    for (int third = 2; third < 5; third++) {
+      for (int second = 1; second < third; second++) {
+        for (int first = 0; first < second; first++) {
+          List<Integer> steps = List.of(first, second, third);
+          assertThat(own.stream().map(it -> steps.stream().map(it.lines()::get).toList()).distinct())
+              .hasSize(27);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aThinnedTableKeepsEveryScenarioWithStalls() {
+    String table = "table sample 4A thinned\nallow stall on S0\n" + "Which?\n* => a\n* => b\n".repeat(5);
+
+    assertThat(ChoiceTable.scenarios(ChoiceTable.parse(table))).hasSize(32);
+  }
+
+  @Test
   void aFirstTableKeepsEveryCombination() {
     assertThat(scenarios("Which?\n- => a\n- => b\n".repeat(3))).hasSize(8);
   }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *       except the fields named {@code key} and {@code value}, which hold the client's data.
  * </ol>
  */
-final class WrongLeaderReplies {
+public final class WrongLeaderReplies {
 
   private static final Pattern NON_LETTERS = Pattern.compile("[^A-Za-z]+");
 
@@ -34,7 +34,7 @@ final class WrongLeaderReplies {
 
   private WrongLeaderReplies() {}
 
-  static boolean matches(MessageFields reply) {
+  public static boolean matches(MessageFields reply) {
     return matches(reply, MAX_DEPTH);
   }
 

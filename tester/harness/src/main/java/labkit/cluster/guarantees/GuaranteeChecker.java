@@ -90,6 +90,11 @@ public final class GuaranteeChecker implements ServerObserver {
     guard(() -> safety.onStartEnded(server, command, result));
   }
 
+  /** Raft has delivered a snapshot, and claims that its last entry has this term. */
+  public void onSnapshotTerm(int server, int index, int term) {
+    guard(() -> safety.onSnapshotTerm(server, index, term));
+  }
+
   @Override
   public void onStart(int server, Persister disk) {
     guard(() -> {

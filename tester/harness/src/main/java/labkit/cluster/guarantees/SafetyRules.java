@@ -1,5 +1,6 @@
 package labkit.cluster.guarantees;
 
+import java.util.LinkedHashMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import raft.StartResult;
  *   <li>Leader Append-Only: a leader gives each index to only one command.
  *   <li>State Machine Safety: all servers apply the same command at an index.
  *   <li>A command is applied only at an index that start() returned for it.
+ *   <li>A snapshot has the term that start() returned for its last command.
  * </ul>
  */
 final class SafetyRules {
@@ -36,7 +38,7 @@ final class SafetyRules {
 
   /** What start() has said about a command, which a test may pass to it several times. */
   private static final class Promises {
-    final List<Integer> indexes = new ArrayList<>();
+    final List<Slot> slots = new ArrayList<>();
 
     /** A call that a crash cut short may have put the command anywhere. */
     int unansweredCalls;
@@ -47,6 +49,10 @@ final class SafetyRules {
   private final Map<Integer, Applied> firstApplied = new TreeMap<>();
   private final Set<Slot> givenSlots = new HashSet<>();
   private final Map<Object, Promises> promises = new HashMap<>();
+  
+  /** Where each delivered snapshot claims to end, and the first server that delivered it. */
+  private final Map<Slot, Integer> snapshotEnds = new LinkedHashMap<>();
+
   private int startsInProgress;
   private @Nullable String firstViolation;
 
@@ -99,7 +105,7 @@ final class SafetyRules {
     Promises promised = promises.computeIfAbsent(command, _ -> new Promises());
     promised.unansweredCalls--;
     if (result.get().isLeader()) {
-      promised.indexes.add(result.get().index());
+      promised.slots.add(new Slot(result.get().term(), result.get().index()));
       onAccepted(group.server(server), result.get().term(), result.get().index());
     }
   }
@@ -130,6 +136,10 @@ final class SafetyRules {
     }
   }
 
+  void onSnapshotTerm(int server, int index, int term) {
+    snapshotEnds.putIfAbsent(new Slot(term, index), server);
+  }
+
   /** Fails the test for the first violation, if there was one. */
   void checkViolations() {
     if (firstViolation != null) {
@@ -140,20 +150,41 @@ final class SafetyRules {
   void checkPromises() {
     if (!promises.isEmpty()) {
       firstApplied.forEach(this::checkPromised);
+ snapshotEnds.forEach(this::checkSnapshotTerm);
     }
   }
 
+  /** Empty if the kit cannot know all of the places that start() has given a command. */
+  private Optional<List<Slot>> slotsOf(Applied applied) {
+    return Optional.ofNullable(promises.get(applied.command))
+        .filter(it -> it.unansweredCalls == 0)
+        .map(it -> it.slots);
+  }
+
   private void checkPromised(int index, Applied applied) {
-    Promises promised = promises.get(applied.command);
-    if (promised != null && promised.unansweredCalls == 0 && !promised.indexes.contains(index)) {
+    List<Slot> slots = slotsOf(applied).orElse(null);
+    if (slots != null && slots.stream().noneMatch(it -> it.index == index)) {
       throw CheckFailedError.unsafe(
           "S%d applied %s at index %d, but start() had %s",
           applied.server,
           CommandText.describe(applied.command),
           index,
-          promised.indexes.isEmpty()
+          slots.isEmpty()
               ? "rejected that command"
-              : "returned index %d for that command".formatted(promised.indexes.getLast()));
+              : "returned index %d for that command".formatted(slots.getLast().index));
+    }
+  }
+
+  private void checkSnapshotTerm(Slot end, int server) {
+    List<Slot> slots =
+        Optional.ofNullable(firstApplied.get(end.index)).flatMap(this::slotsOf).stream()
+            .flatMap(List::stream)
+            .filter(it -> it.index == end.index)
+            .toList();
+    if (!slots.isEmpty() && !slots.contains(end)) {
+      throw CheckFailedError.fatal(
+          "S%d's Raft delivered a snapshot up to index %d with term %d, but that entry has term %d",
+          server, end.index, end.term, slots.getLast().term);
     }
   }
 }

@@ -1,5 +1,6 @@
 package labkit.cluster.raft;
 
+import labkit.script.Action.ShutDown;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.time.Duration;
@@ -185,6 +186,7 @@ public final class ExplorationActions implements ScriptPlay.Performer {
       case SnapshotAtAnyPoint(int server) ->
           background.atAnyPoint(server, Integer.MAX_VALUE, () -> takeSnapshot(server));
       case StopCalling() -> background.stop();
+ case ShutDown() -> shutDown();
       case HoldAll link -> network.held.add(link);
       case HoldRequests kind -> network.held.add(kind);
       case StopHolding() -> network.held.stopHolding();
@@ -222,6 +224,16 @@ public final class ExplorationActions implements ScriptPlay.Performer {
       }
     }
     return NO_ERROR;
+  }
+
+  private void shutDown() throws InterruptedException {
+    endStall();
+    background.stop();
+    for (RaftGroup group : servers.groups()) {
+      if (group instanceof RaftCluster cluster) {
+        cluster.killAndCheckStopped();
+      }
+    }
   }
 
   private void endStall() {
@@ -400,6 +412,12 @@ public final class ExplorationActions implements ScriptPlay.Performer {
       if (Guarantees.of(group.servers()).isPresent()) {
         servers.endFaults();
         Guarantees.checkCatchUp(group.servers());
+      }
+      // Part 3D introduces persistBytes(), and the next save could correct a stale size.
+      if (group instanceof RaftCluster cluster
+          && script.has(ExpectRecovery.class)
+          && cluster.servers().snapshotSize() > 0) {
+        cluster.checkPersistBytes();
       }
     }
     return lab.perform(new ExpectAgreement());

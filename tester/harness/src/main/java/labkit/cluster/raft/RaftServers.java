@@ -1,5 +1,7 @@
 package labkit.cluster.raft;
 
+import labkit.Requirement;
+import labkit.cluster.Expect;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +45,12 @@ import raft.StartResult;
  */
 abstract class RaftServers {
 
+  /** How long a call to an unreachable server can take, and so delay its retry. */
+  private static final Duration LONGEST_FAILING_CALL = Duration.ofSeconds(7);
+
+  private static final int SIZE_READINGS = 10;
+  private static final Duration SIZE_READING_GAP = Duration.ofMillis(50);
+
   private final RaftPeer.Factory factory;
   private final SnapshotPlan snapshotPlan;
   private final IntFunction<Duration> commandDelay;
@@ -75,7 +83,8 @@ abstract class RaftServers {
 
   private ServerFactory.Replica startServer(List<ClientEnd> peers, int me, Persister disk) {
     RaftService service =
-        new RaftService(factory, peers, me, disk, appliedLog, snapshotPlan, commandDelay.apply(me));
+        new RaftService(factory, peers, me, disk, appliedLog, snapshotPlan, commandDelay.apply(me),
+ snapshot -> checker.ifPresent(it -> it.onSnapshotTerm(me, snapshot.index(), snapshot.term())));
     services.set(me, service);
     RaftPeer raft = service.raft();
     return new ServerFactory.Replica(List.of(Service.of("Raft", raft)), raft, raft::kill);
@@ -158,6 +167,29 @@ abstract class RaftServers {
   /** The persisted size that a server's Raft reports, or empty if the server is not running. */
   public Optional<Integer> persistBytes(int server) {
     return call(server, "persistBytes", () -> raft(server).persistBytes());
+  }
+
+  /**
+   * Checks each connected server's persistBytes(). This retries, because Raft may persist something
+   * between the two readings.
+   */
+  public void checkPersistBytes() throws InterruptedException {
+    for (int server : servers().connected()) {
+      Optional<Integer> said = persistBytes(server);
+      int saved = servers().raftStateSize(server);
+      for (int i = 1; i < SIZE_READINGS && said.orElse(saved) != saved; i++) {
+        Thread.sleep(SIZE_READING_GAP);
+        said = persistBytes(server);
+        saved = servers().raftStateSize(server);
+      }
+      Expect.expect(
+          said.orElse(saved) == saved,
+          "persistBytes() on server %d returned %d, but its Raft state is %d bytes"
+              + " (excluding the snapshot)",
+          server,
+          said.orElse(saved),
+          saved);
+    }
   }
 
   /** Calls a server's Raft in such a way that a report can start from this call. */
@@ -267,6 +299,34 @@ abstract class RaftServers {
     return servers().all().stream()
         .flatMap(server -> start(server, commands.get()).stream())
         .toList();
+  }
+
+  /** Kills the running servers, and checks that kill() is prompt and that they stop sending. */
+  public void killAndCheckSilence() throws InterruptedException {
+    servers().killAll();
+    Thread.sleep(Requirement.SILENCE_AFTER_KILL.limit());
+    int before = network().totalRpcs();
+    Thread.sleep(LONGEST_FAILING_CALL);
+    int requests = network().totalRpcs() - before;
+    if (requests > 0) {
+      String problem =
+          "servers sent %s at least %s after kill(); a killed server must stop sending RPCs"
+              .formatted(
+                  requests == 1 ? "a request" : requests + " requests",
+                  Requirement.SILENCE_AFTER_KILL.describeLimit());
+      Expect.expect(Requirement.SILENCE_AFTER_KILL.isOnlyNoted(), "%s", problem);
+      run().note(problem);
+    }
+  }
+
+  /** Kills the running servers, and checks everything that {@link RaftPeer#kill} promises. */
+  public void killAndCheckStopped() throws InterruptedException {
+    List<Integer> running = servers().all().stream().filter(servers()::isRunning).toList();
+    killAndCheckSilence();
+    running.forEach(this::checkRefusesAfterKill);
+    for (int server : running) {
+      checkChannelClosed(server);
+    }
   }
 
   /** Checks that a killed peer tolerates another kill() and rejects commands it cannot apply. */

@@ -1,5 +1,6 @@
 package labkit.cluster.raft;
 
+import java.util.function.Consumer;
 import codec.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,7 @@ final class RaftService {
   private final ApplyChannel channel;
   private final RaftPeer raft;
   private final Duration timePerCommand;
+ private final Consumer<ApplyMsg.Snapshot> snapshotListener;
   private final ThreadOwner owner = ThreadOwner.current();
 
   private volatile int termOfSnapshot; // of the last one that Raft delivered; 0 if none
@@ -47,8 +49,9 @@ final class RaftService {
       Persister disk,
       AppliedLog appliedLog,
       SnapshotPlan plan,
-      Duration timePerCommand) {
-    this.me = me;
+      Duration timePerCommand, Consumer<ApplyMsg.Snapshot> snapshotListener) {
+ this.me = me;
+ this.snapshotListener = snapshotListener;
     this.timePerCommand = timePerCommand;
     this.appliedLog = appliedLog;
     appliedLog.onRestart(me);
@@ -116,13 +119,17 @@ final class RaftService {
           takeSnapshot(index);
         }
       }
-      case ApplyMsg.Snapshot(byte[] snapshot, int term, int index) -> {
-        termOfSnapshot = term;
-        int lastIncludedIndex = restore(snapshot);
+      case ApplyMsg.Snapshot delivered -> {
+ int index = delivered.index();
+ termOfSnapshot = delivered.term();
+ int lastIncludedIndex = restore(delivered.snapshot());
         if (lastIncludedIndex != index) {
           throw CheckFailedError.fatal(
               "server %d's Raft delivered a snapshot that claims to end at index %d but ends at index %d",
               me, index, lastIncludedIndex);
+        }
+        if (!owner.isGone()) {
+          snapshotListener.accept(delivered);
         }
       }
     }

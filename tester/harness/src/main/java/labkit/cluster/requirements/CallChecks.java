@@ -1,5 +1,6 @@
 package labkit.cluster.requirements;
 
+import java.util.Optional;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -93,6 +94,10 @@ final class CallChecks {
 
   boolean isMovingShards(int client) {
     return calls.values().stream().anyMatch(it -> it.event.client() == client && it.movesShards());
+  }
+
+  Optional<Event.Called> pendingCall(int client) {
+    return calls.values().stream().map(it -> it.event).filter(it -> it.client() == client).findFirst();
   }
 
   void onReachChanged(Event.ClientReachChanged change, long nanos) {

@@ -5,7 +5,7 @@ package labkit.cluster.requirements;
  * one circumstance, or in a pair of them. A server that is between two extremes is in neither.
  */
 public enum Circumstance {
-  /** At most a few calls have arrived lately. */
+  /** At most a few operations have arrived lately. */
   NO_LOAD(Aspect.LOAD),
   /** Calls keep arriving, faster than any polling interval that the assignments allow. */
   STREAM(Aspect.LOAD),

@@ -28,6 +28,8 @@ final class Circumstances {
       EnumSet.of(
           Requirement.START_RETURNS,
           Requirement.DEPOSED_SUBMIT,
+ Requirement.OVERWRITTEN_SUBMIT,
+ Requirement.COVERED_SUBMIT,
           Requirement.FOLLOWER_SUBMIT,
           Requirement.KILLED_SUBMIT);
 
@@ -57,9 +59,9 @@ final class Circumstances {
     }
   }
 
-  void onCall(int server, long nanos) {
-    load.onCall(nanos);
-    of(server).load.onCall(nanos);
+  void onCall(int server, Object operation, long nanos) {
+ load.onCall(operation, nanos);
+ of(server).load.onCall(operation, nanos);
   }
 
   void atStake(Requirement requirement, int server, long nanos) {

@@ -1,5 +1,7 @@
 package labkit.cluster.requirements;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,19 +16,23 @@ final class Load {
   private static final long MIN_STREAM_NANOS = Duration.ofMillis(100).toNanos();
   private static final long IDLE_NANOS = Duration.ofMillis(200).toNanos();
   private static final int MIN_BURST_CALLS = 50;
-  private static final int FEW_CALLS = 3;
+  private static final int FEW_OPERATIONS = 3;
 
   private long lastCallNanos;
   private long seriesSinceNanos;
   private int callsInSeries;
-  private int callsSinceIdle;
+  private final Set<Object> operationsSinceIdle = new HashSet<>();
 
-  void onCall(long nanos) {
+ /** The retries and steps of one operation are calls too, but they alone are no load. */
+ void onCall(Object operation, long nanos) {
     if (nanos - lastCallNanos > MAX_GAP_NANOS) {
       seriesSinceNanos = nanos;
       callsInSeries = 0;
     }
-    callsSinceIdle = nanos - lastCallNanos > IDLE_NANOS ? 1 : callsSinceIdle + 1;
+    if (nanos - lastCallNanos > IDLE_NANOS) {
+ operationsSinceIdle.clear();
+ }
+ operationsSinceIdle.add(operation);
     callsInSeries++;
     lastCallNanos = nanos;
   }
@@ -44,7 +50,7 @@ final class Load {
     if (isFast && callsInSeries >= MIN_BURST_CALLS) {
       return Optional.of(Circumstance.BURST);
     }
-    return callsSinceIdle <= FEW_CALLS || nanos - lastCallNanos > IDLE_NANOS
+    return operationsSinceIdle.size() <= FEW_OPERATIONS || nanos - lastCallNanos > IDLE_NANOS
         ? Optional.of(Circumstance.NO_LOAD)
         : Optional.empty();
   }

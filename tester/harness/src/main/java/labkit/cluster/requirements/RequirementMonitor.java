@@ -35,7 +35,8 @@ public final class RequirementMonitor {
   private final Backtracking backtracking;
   private final Findings findings;
   private final Traffic traffic = new Traffic();
-  private final Deadlines deadlines;
+  private final ClerkReplies clerkReplies = new ClerkReplies();
+ private final Deadlines deadlines;
   private final CallChecks calls;
   private final Map<Integer, Group> groups = new TreeMap<>();
 
@@ -176,6 +177,19 @@ public final class RequirementMonitor {
     };
   }
 
+  /** A call of a Lab 4 clerk has returned, and this is the result of its leader(). */
+  public void onLeaderNamed(int client, int named) {
+    Server server = server(named);
+    if (server == null || !server.state.isLeader()) {
+      clerkReplies.check(client, named, clock.getAsLong());
+    }
+  }
+
+  /** Ask for this last, because a wrong result says more about a clerk than its leader() does. */
+  public Optional<String> describeWrongLeader() {
+    return clerkReplies.firstViolation();
+  }
+
   /** The test may hold back a client's requests before they reach the network. */
   public void onClientRelayed(int client) {
     calls.excuse(client);
@@ -207,15 +221,16 @@ public final class RequirementMonitor {
     switch (entry.event()) {
       case Event.Sent sent -> onSent(sent, nanos);
       case Event.Delivered(long rpc, int _) -> onDelivered(rpc, nanos);
-      case Event.Answered(long rpc, int _, var _) -> traffic.onAnswered(rpc, nanos);
+      case Event.Answered(long rpc, int _, var reply) -> traffic.onAnswered(rpc, reply, nanos);
       case Event.Arrived(long rpc, Caller _) -> onArrived(rpc, nanos);
       case Event.Lost(long rpc, Caller _, var _) -> traffic.onLost(rpc, nanos);
       case Event.Redelivered(Event.Sent copy) -> onRedelivered(copy, nanos);
       case Event.Called called -> {
         Server target = called.target().map(this::server).orElse(null);
         calls.onCalled(called, target != null && target.state.isLeader(), nanos);
-        if (target != null) {
-          check(nanos); // or a submit that returns at once would never count
+        clerkReplies.onCalled(called.client(), nanos);
+ if (target != null) {
+ check(nanos); // or a submit that returns at once would never count
         }
       }
       case Event.Returned returned -> calls.onEnded(returned.operation());
@@ -312,6 +327,9 @@ public final class RequirementMonitor {
       }
       if (leaders != null && flight.from.kind() == Caller.Kind.SERVER) {
         leaders.onReply(flight.to, flight.from.number(), nanos);
+      }
+      if (lab == 4 && flight.from.kind() == Caller.Kind.CLIENT) {
+        clerkReplies.onReply(flight.from.number(), flight.to, flight.reply, nanos);
       }
       traffic.onArrived(rpc, flight, nanos);
     }

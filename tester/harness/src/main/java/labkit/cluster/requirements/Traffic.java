@@ -1,5 +1,6 @@
 package labkit.cluster.requirements;
 
+import labkit.events.MessageJson;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,6 +20,7 @@ final class Traffic {
   static final class Flight {
     final Caller from;
     final int to;
+ MessageJson reply = MessageJson.NONE;
 
     /** Its loss is no fault of the network's, because the receiver was down or cut off. */
     private final boolean isHopeless;
@@ -56,10 +58,11 @@ final class Traffic {
     flight.isInHandler = true;
   }
 
-  void onAnswered(long rpc, long nanos) {
+  void onAnswered(long rpc, MessageJson reply, long nanos) {
     Flight flight = flights.get(rpc);
     if (flight != null) {
       flight.isInHandler = false;
+ flight.reply = reply;
       flight.departedNanos = nanos;
     }
   }
@@ -86,6 +89,12 @@ final class Traffic {
     for (Flight flight : flights.values()) {
       checkLate(flight, nanos);
     }
+  }
+
+  /** Whether the network is holding back an RPC of this server, or its reply. */
+  boolean isKeptWaiting(int server, long nanos) {
+    return flights.values().stream()
+        .anyMatch(it -> it.from.equals(Caller.server(server)) && !it.isHopeless && it.isLate(nanos));
   }
 
   private void checkLate(Flight flight, long nanos) {
