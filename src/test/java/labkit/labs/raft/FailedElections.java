@@ -25,6 +25,11 @@ public final class FailedElections {
 
   private static final Duration LONG_ENOUGH_IN_REAL_TIME = Duration.ofSeconds(2);
 
+  /** Enough for hundreds of calls that fail only after their election is over. */
+  private static final Duration TIME_WITH_SLOW_CALLS = Duration.ofSeconds(24);
+
+  private static final Duration LONGEST_FAILING_CALL = Duration.ofSeconds(7);
+
   private FailedElections() {}
 
   /**
@@ -34,15 +39,23 @@ public final class FailedElections {
     ServerGroup servers = cluster.servers();
     // Counting requests works with pre-vote too, which leaves the terms as they are.
     AtomicIntegerArray requests = new AtomicIntegerArray(cluster.size());
-    cluster.cluster().watchRequests(request -> requests.incrementAndGet(request.from().number()));
-    cluster.network().longDelays(false);
+    
     cluster.disconnectAll();
     servers.all().forEach(server -> servers.clockRate(server, FAST_CLOCK_RATE));
 
+    long beginNanos = System.nanoTime();
+    if (cluster.cluster().isSimulated()) {
+      cluster.network().longDelays(true);
+      Thread.sleep(TIME_WITH_SLOW_CALLS);
+      cluster.network().longDelays(false);
+      Thread.sleep(LONGEST_FAILING_CALL);
+    }
+    cluster.network().longDelays(false);
+    cluster.cluster().watchRequests(request -> requests.incrementAndGet(request.from().number()));
+
     long longEnoughNanos =
         (cluster.cluster().isSimulated() ? LONG_ENOUGH : LONG_ENOUGH_IN_REAL_TIME).toNanos();
-    long beginNanos = System.nanoTime();
-    int[] seen = new int[cluster.size()];
+ int[] seen = new int[cluster.size()];
     List<Integer> campaigning = new ArrayList<>(servers.all());
     while (!campaigning.isEmpty() && System.nanoTime() - beginNanos < 2 * longEnoughNanos) {
       Thread.sleep(POLL);

@@ -66,6 +66,7 @@ final class Circumstances {
 
   void atStake(Requirement requirement, int server, long nanos) {
     Set<Circumstance> known = of(server).history();
+ known.addAll(of(server).lag());
     Load calls = ABOUT_OWN_CALLS.contains(requirement) ? of(server).load : load;
     calls.at(nanos).ifPresent(known::add);
     Stake stake = new Stake(requirement, server, known, nanos - nanos % TICK_NANOS);
@@ -82,10 +83,10 @@ final class Circumstances {
         experience.beginOutage();
       }
       Server server = group.server(id);
-      experience.update(
-          server == null || !group.majority().contains(server),
-          server == null ? 0 : group.highestApplied() - server.applied,
-          nanos);
+      if (server != null) {
+ experience.onApplied(server.applied);
+ }
+ experience.update(server == null || !group.majority().contains(server), group.highestApplied(), nanos);
     });
     open.removeIf(stake -> isSettled(stake, nanos));
   }
@@ -112,11 +113,14 @@ final class Circumstances {
     });
   }
 
-  /** The lag is read last, because a server that returns gets its snapshot only after the news. */
+  /** The lag is read again, because a server that returns gets its snapshot only after the news. */
   private void report(Stake stake, Set<Circumstance> sequel) {
     Set<Circumstance> all = of(stake.server).lag();
     all.addAll(stake.known);
-    all.addAll(sequel);
+    if (all.stream().noneMatch(it -> it.aspect == Circumstance.Aspect.LAG)) {
+ all.add(Circumstance.CLOSE_BEHIND);
+ }
+ all.addAll(sequel);
     Cell.allOf(stake.requirement, all).forEach(listener);
   }
 }

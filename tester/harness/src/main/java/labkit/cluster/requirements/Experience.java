@@ -24,6 +24,7 @@ final class Experience {
   private int knownTerm;
   private boolean hasHeardSinceRestart = true;
   private int elections;
+ private int applied;
   private long awaySinceNanos = PRESENT;
   private boolean isInOutage;
   private long outageNanos;
@@ -74,11 +75,14 @@ final class Experience {
     hasGotSnapshot = false;
   }
 
-  /** {@code lag} is the number of entries that another server has applied, and it has not. */
-  void update(boolean isAway, int lag, long nanos) {
+  void onApplied(int index) {
+ applied = index;
+ }
+
+ void update(boolean isAway, int highestApplied, long nanos) {
     if (isInOutage) {
       outageNanos = nanos - awaySinceNanos;
-      wasFarBehind |= lag > MAX_CLOSE_ENTRIES;
+      wasFarBehind |= highestApplied - applied > MAX_CLOSE_ENTRIES;
     }
     if (!isAway) {
       awaySinceNanos = PRESENT;
@@ -105,7 +109,8 @@ final class Experience {
     return found;
   }
 
-  Set<Circumstance> lag() {
+  /** Empty if it is close behind. */
+ Set<Circumstance> lag() {
     Set<Circumstance> found = EnumSet.noneOf(Circumstance.class);
     if (wasFarBehind) {
       found.add(Circumstance.FAR_BEHIND);
@@ -113,6 +118,6 @@ final class Experience {
     if (hasGotSnapshot) {
       found.add(Circumstance.SNAPSHOT);
     }
-    return found.isEmpty() ? EnumSet.of(Circumstance.CLOSE_BEHIND) : found;
+    return found;
   }
 }
