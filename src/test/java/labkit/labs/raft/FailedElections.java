@@ -39,7 +39,7 @@ public final class FailedElections {
     ServerGroup servers = cluster.servers();
     // Counting requests works with pre-vote too, which leaves the terms as they are.
     AtomicIntegerArray requests = new AtomicIntegerArray(cluster.size());
-    
+
     cluster.disconnectAll();
     servers.all().forEach(server -> servers.clockRate(server, FAST_CLOCK_RATE));
 
@@ -55,7 +55,7 @@ public final class FailedElections {
 
     long longEnoughNanos =
         (cluster.cluster().isSimulated() ? LONG_ENOUGH : LONG_ENOUGH_IN_REAL_TIME).toNanos();
- int[] seen = new int[cluster.size()];
+    int[] seen = new int[cluster.size()];
     List<Integer> campaigning = new ArrayList<>(servers.all());
     while (!campaigning.isEmpty() && System.nanoTime() - beginNanos < 2 * longEnoughNanos) {
       Thread.sleep(POLL);

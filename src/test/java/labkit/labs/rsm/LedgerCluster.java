@@ -1,16 +1,16 @@
 package labkit.labs.rsm;
 
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
@@ -49,7 +49,7 @@ public final class LedgerCluster implements AttackTarget {
   private static final Duration ELECTION = Requirement.EXECUTION.limit(); // 10 s
   private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
   private static final Duration KILL_LIMIT = Duration.ofSeconds(2);
- private static final int MAX_LEADERS = 5;
+  private static final int MAX_LEADERS = 5;
   private static final int MAX_BACKLOG = 100;
 
   /** The Raft state may reach this many times maxRaftState. */
@@ -237,7 +237,11 @@ public final class LedgerCluster implements AttackTarget {
     killed.add(member);
     Guarantees.of(servers()).ifPresent(it -> it.onKill(server));
     servers().disconnect(server);
-    Future<?> call = cluster.run().fork("kill",
+    Future<?> call =
+        cluster
+            .run()
+            .fork(
+                "kill",
                 () ->
                     servers()
                         .ask(
@@ -245,8 +249,8 @@ public final class LedgerCluster implements AttackTarget {
                             () -> {
                               member.rsm.kill();
                               return member;
- }));
- killCalls.put(server, call);
+                            }));
+    killCalls.put(server, call);
   }
 
   /** Gives another maxRaftState to the servers that start from now on. */

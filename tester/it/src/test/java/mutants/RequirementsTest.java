@@ -1,15 +1,15 @@
 package mutants;
 
-import java.util.Map;
-import java.util.Set;
-import java.util.HashSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +28,7 @@ class RequirementsTest {
 
   private static final Pattern ROW = Pattern.compile("(?m)^(.+) \\| (.+)$");
   private static final Pattern DECLARATION = Pattern.compile("(?:class|record|void) ([A-Z]\\w+)");
- private static final Pattern MUTANT = Pattern.compile("`([^`]+)`");
+  private static final Pattern MUTANT = Pattern.compile("`([^`]+)`");
   private static final Pattern LIST_ITEM = Pattern.compile("(?m)^(?:\\*|\\d+\\.) (.+(?:\n +.+)*)");
 
   private static final Pattern DEADLINE_TABLE =
@@ -74,7 +74,8 @@ class RequirementsTest {
   @Test
   void everyRequirementHasAStakeAndACheckThatExists() throws IOException {
     Set<String> names = new HashSet<>();
-    for (String folder : List.of("src/test/java", "tester/harness/src/main/java", "tester/grading/src/main/java")) {
+    for (String folder :
+        List.of("src/test/java", "tester/harness/src/main/java", "tester/grading/src/main/java")) {
       try (Stream<Path> files = Files.walk(Path.of(folder))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           names.addAll(findAll(DECLARATION, Files.readString(file)));
@@ -83,7 +84,9 @@ class RequirementsTest {
     }
     Map<Requirement, String> checks = Cells.read().checks();
 
-    assertThat(checks).as("the requirements in %s", Cells.FILE).containsOnlyKeys(Requirement.values());
+    assertThat(checks)
+        .as("the requirements in %s", Cells.FILE)
+        .containsOnlyKeys(Requirement.values());
     assertThat(checks.values()).filteredOn(it -> !names.contains(it)).isEmpty();
   }
 

@@ -43,7 +43,7 @@ final class Cells {
 
   private final Map<Requirement, String> firstParts = new EnumMap<>(Requirement.class);
   private final Map<Requirement, String> checks = new EnumMap<>(Requirement.class);
- private final List<Rule> rules = new ArrayList<>();
+  private final List<Rule> rules = new ArrayList<>();
 
   private Cells() {}
 
@@ -83,7 +83,8 @@ final class Cells {
   private Requirement addCheck(List<String> words) {
     Validate.isTrue(words.size() == 2, "%s is not a requirement and its check", words);
     Requirement requirement = Requirement.valueOf(words.getFirst());
-    Validate.isTrue(checks.put(requirement, words.getLast()) == null, "%s is listed twice", requirement);
+    Validate.isTrue(
+        checks.put(requirement, words.getLast()) == null, "%s is listed twice", requirement);
     return requirement;
   }
 

@@ -31,7 +31,13 @@ class CellsTest {
 
   @Test
   void anExcuseCoversEachCellThatHasAllOfItsNames() {
-    Cells cells = Cells.parse(List.of("3B: a leader accepts a command", "  COMMIT LogChecks", "open: no test does this", "  COMMIT REPLY"));
+    Cells cells =
+        Cells.parse(
+            List.of(
+                "3B: a leader accepts a command",
+                "  COMMIT LogChecks",
+                "open: no test does this",
+                "  COMMIT REPLY"));
 
     assertThat(cells.excuseFor(new Cell(COMMIT, STREAM, REPLY))).contains(Cells.Excuse.OPEN);
     assertThat(cells.excuseFor(new Cell(COMMIT, STREAM, RESTART))).isEmpty();
@@ -55,7 +61,13 @@ class CellsTest {
 
   @Test
   void refusesAnExcuseThatCoversNothing() {
-    assertThatThrownBy(() -> Cells.parse(List.of("3B: a leader accepts a command", "  COMMIT LogChecks", "open: why", "  COMMIT REPLAY")))
+    assertThatThrownBy(() ->
+            Cells.parse(
+                List.of(
+                    "3B: a leader accepts a command",
+                    "  COMMIT LogChecks",
+                    "open: why",
+                    "  COMMIT REPLAY")))
         .hasMessageContaining("is no cell");
   }
 }

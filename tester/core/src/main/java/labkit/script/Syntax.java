@@ -1,6 +1,5 @@
 package labkit.script;
 
-import labkit.script.Action.ShutDown;
 import java.util.List;
 import java.util.stream.IntStream;
 import labkit.script.Action.Acquire;
@@ -68,6 +67,7 @@ import labkit.script.Action.Resume;
 import labkit.script.Action.Servers;
 import labkit.script.Action.SetClock;
 import labkit.script.Action.SetNetwork;
+import labkit.script.Action.ShutDown;
 import labkit.script.Action.SkipIfScenarioNotReached;
 import labkit.script.Action.SlowDown;
 import labkit.script.Action.SnapshotAtAnyPoint;
@@ -294,7 +294,7 @@ public record Syntax(String form, String example, Parser parser) {
           new Syntax(
               "offer SERVER COMMAND", "offer S0 x", args -> new Offer(args.server(), args.word())),
           new Syntax("kill SERVER", "kill S0", args -> new Kill(args.server())),
- new Syntax("shut down", "shut down", _ -> new ShutDown()),
+          new Syntax("shut down", "shut down", _ -> new ShutDown()),
           new Syntax(
               "expect SERVER has no pending calls",
               "expect S0 has no pending calls",

@@ -1,8 +1,8 @@
 package labkit.script;
 
-import java.util.Collections;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -57,7 +57,8 @@ final class Triples {
   Set<Integer> findRedundant() {
     Set<Integer> redundant = new HashSet<>();
     BitSet met = new BitSet();
-    for (String part : candidates.stream().map(it -> it.scenario.part()).distinct().sorted().toList()) {
+    for (String part :
+        candidates.stream().map(it -> it.scenario.part()).distinct().sorted().toList()) {
       List<Candidate> rest = new ArrayList<>();
       for (Candidate candidate : candidates) {
         if (candidate.scenario.part().equals(part)) {

@@ -77,7 +77,8 @@ class ChoiceTableTest {
       for (int second = 1; second < third; second++) {
         for (int first = 0; first < second; first++) {
           List<Integer> steps = List.of(first, second, third);
-          assertThat(own.stream().map(it -> steps.stream().map(it.lines()::get).toList()).distinct())
+          assertThat(
+                  own.stream().map(it -> steps.stream().map(it.lines()::get).toList()).distinct())
               .hasSize(27);
         }
       }
@@ -86,7 +87,8 @@ class ChoiceTableTest {
 
   @Test
   void aThinnedTableKeepsEveryScenarioWithStalls() {
-    String table = "table sample 4A thinned\nallow stall on S0\n" + "Which?\n* => a\n* => b\n".repeat(5);
+    String table =
+        "table sample 4A thinned\nallow stall on S0\n" + "Which?\n* => a\n* => b\n".repeat(5);
 
     assertThat(ChoiceTable.scenarios(ChoiceTable.parse(table))).hasSize(32);
   }

@@ -1,9 +1,9 @@
 package labkit.cluster.guarantees;
 
-import java.util.LinkedHashMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +49,7 @@ final class SafetyRules {
   private final Map<Integer, Applied> firstApplied = new TreeMap<>();
   private final Set<Slot> givenSlots = new HashSet<>();
   private final Map<Object, Promises> promises = new HashMap<>();
-  
+
   /** Where each delivered snapshot claims to end, and the first server that delivered it. */
   private final Map<Slot, Integer> snapshotEnds = new LinkedHashMap<>();
 
@@ -150,7 +150,7 @@ final class SafetyRules {
   void checkPromises() {
     if (!promises.isEmpty()) {
       firstApplied.forEach(this::checkPromised);
- snapshotEnds.forEach(this::checkSnapshotTerm);
+      snapshotEnds.forEach(this::checkSnapshotTerm);
     }
   }
 

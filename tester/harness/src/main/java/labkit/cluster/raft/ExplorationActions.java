@@ -1,6 +1,5 @@
 package labkit.cluster.raft;
 
-import labkit.script.Action.ShutDown;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.time.Duration;
@@ -44,6 +43,7 @@ import labkit.script.Action.HoldRequests;
 import labkit.script.Action.KeepCalling;
 import labkit.script.Action.Put;
 import labkit.script.Action.SetClock;
+import labkit.script.Action.ShutDown;
 import labkit.script.Action.SnapshotAtAnyPoint;
 import labkit.script.Action.StallPoint;
 import labkit.script.Action.StopCalling;
@@ -186,7 +186,7 @@ public final class ExplorationActions implements ScriptPlay.Performer {
       case SnapshotAtAnyPoint(int server) ->
           background.atAnyPoint(server, Integer.MAX_VALUE, () -> takeSnapshot(server));
       case StopCalling() -> background.stop();
- case ShutDown() -> shutDown();
+      case ShutDown() -> shutDown();
       case HoldAll link -> network.held.add(link);
       case HoldRequests kind -> network.held.add(kind);
       case StopHolding() -> network.held.stopHolding();

@@ -1,7 +1,5 @@
 package labkit.cluster.raft;
 
-import labkit.Requirement;
-import labkit.cluster.Expect;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +13,10 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import labkit.Requirement;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster;
+import labkit.cluster.Expect;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerGroup;
@@ -83,8 +83,16 @@ abstract class RaftServers {
 
   private ServerFactory.Replica startServer(List<ClientEnd> peers, int me, Persister disk) {
     RaftService service =
-        new RaftService(factory, peers, me, disk, appliedLog, snapshotPlan, commandDelay.apply(me),
- snapshot -> checker.ifPresent(it -> it.onSnapshotTerm(me, snapshot.index(), snapshot.term())));
+        new RaftService(
+            factory,
+            peers,
+            me,
+            disk,
+            appliedLog,
+            snapshotPlan,
+            commandDelay.apply(me),
+            snapshot ->
+                checker.ifPresent(it -> it.onSnapshotTerm(me, snapshot.index(), snapshot.term())));
     services.set(me, service);
     RaftPeer raft = service.raft();
     return new ServerFactory.Replica(List.of(Service.of("Raft", raft)), raft, raft::kill);

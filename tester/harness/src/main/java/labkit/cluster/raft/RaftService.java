@@ -1,10 +1,10 @@
 package labkit.cluster.raft;
 
-import java.util.function.Consumer;
 import codec.json.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ThreadOwner;
 import labkit.events.Event;
@@ -36,7 +36,7 @@ final class RaftService {
   private final ApplyChannel channel;
   private final RaftPeer raft;
   private final Duration timePerCommand;
- private final Consumer<ApplyMsg.Snapshot> snapshotListener;
+  private final Consumer<ApplyMsg.Snapshot> snapshotListener;
   private final ThreadOwner owner = ThreadOwner.current();
 
   private volatile int termOfSnapshot; // of the last one that Raft delivered; 0 if none
@@ -49,9 +49,10 @@ final class RaftService {
       Persister disk,
       AppliedLog appliedLog,
       SnapshotPlan plan,
-      Duration timePerCommand, Consumer<ApplyMsg.Snapshot> snapshotListener) {
- this.me = me;
- this.snapshotListener = snapshotListener;
+      Duration timePerCommand,
+      Consumer<ApplyMsg.Snapshot> snapshotListener) {
+    this.me = me;
+    this.snapshotListener = snapshotListener;
     this.timePerCommand = timePerCommand;
     this.appliedLog = appliedLog;
     appliedLog.onRestart(me);
@@ -120,9 +121,9 @@ final class RaftService {
         }
       }
       case ApplyMsg.Snapshot delivered -> {
- int index = delivered.index();
- termOfSnapshot = delivered.term();
- int lastIncludedIndex = restore(delivered.snapshot());
+        int index = delivered.index();
+        termOfSnapshot = delivered.term();
+        int lastIncludedIndex = restore(delivered.snapshot());
         if (lastIncludedIndex != index) {
           throw CheckFailedError.fatal(
               "server %d's Raft delivered a snapshot that claims to end at index %d but ends at index %d",

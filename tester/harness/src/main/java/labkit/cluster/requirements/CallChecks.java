@@ -1,6 +1,5 @@
 package labkit.cluster.requirements;
 
-import java.util.Optional;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import labkit.Requirement;
 import labkit.cluster.requirements.Deadlines.Complaint;
@@ -97,7 +97,10 @@ final class CallChecks {
   }
 
   Optional<Event.Called> pendingCall(int client) {
-    return calls.values().stream().map(it -> it.event).filter(it -> it.client() == client).findFirst();
+    return calls.values().stream()
+        .map(it -> it.event)
+        .filter(it -> it.client() == client)
+        .findFirst();
   }
 
   void onReachChanged(Event.ClientReachChanged change, long nanos) {

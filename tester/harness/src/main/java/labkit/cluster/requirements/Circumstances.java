@@ -28,8 +28,8 @@ final class Circumstances {
       EnumSet.of(
           Requirement.START_RETURNS,
           Requirement.DEPOSED_SUBMIT,
- Requirement.OVERWRITTEN_SUBMIT,
- Requirement.COVERED_SUBMIT,
+          Requirement.OVERWRITTEN_SUBMIT,
+          Requirement.COVERED_SUBMIT,
           Requirement.FOLLOWER_SUBMIT,
           Requirement.KILLED_SUBMIT);
 
@@ -60,13 +60,13 @@ final class Circumstances {
   }
 
   void onCall(int server, Object operation, long nanos) {
- load.onCall(operation, nanos);
- of(server).load.onCall(operation, nanos);
+    load.onCall(operation, nanos);
+    of(server).load.onCall(operation, nanos);
   }
 
   void atStake(Requirement requirement, int server, long nanos) {
     Set<Circumstance> known = of(server).history();
- known.addAll(of(server).lag());
+    known.addAll(of(server).lag());
     Load calls = ABOUT_OWN_CALLS.contains(requirement) ? of(server).load : load;
     calls.at(nanos).ifPresent(known::add);
     Stake stake = new Stake(requirement, server, known, nanos - nanos % TICK_NANOS);
@@ -84,9 +84,10 @@ final class Circumstances {
       }
       Server server = group.server(id);
       if (server != null) {
- experience.onApplied(server.applied);
- }
- experience.update(server == null || !group.majority().contains(server), group.highestApplied(), nanos);
+        experience.onApplied(server.applied);
+      }
+      experience.update(
+          server == null || !group.majority().contains(server), group.highestApplied(), nanos);
     });
     open.removeIf(stake -> isSettled(stake, nanos));
   }
@@ -118,9 +119,9 @@ final class Circumstances {
     Set<Circumstance> all = of(stake.server).lag();
     all.addAll(stake.known);
     if (all.stream().noneMatch(it -> it.aspect == Circumstance.Aspect.LAG)) {
- all.add(Circumstance.CLOSE_BEHIND);
- }
- all.addAll(sequel);
+      all.add(Circumstance.CLOSE_BEHIND);
+    }
+    all.addAll(sequel);
     Cell.allOf(stake.requirement, all).forEach(listener);
   }
 }

@@ -24,7 +24,7 @@ final class Experience {
   private int knownTerm;
   private boolean hasHeardSinceRestart = true;
   private int elections;
- private int applied;
+  private int applied;
   private long awaySinceNanos = PRESENT;
   private boolean isInOutage;
   private long outageNanos;
@@ -76,10 +76,10 @@ final class Experience {
   }
 
   void onApplied(int index) {
- applied = index;
- }
+    applied = index;
+  }
 
- void update(boolean isAway, int highestApplied, long nanos) {
+  void update(boolean isAway, int highestApplied, long nanos) {
     if (isInOutage) {
       outageNanos = nanos - awaySinceNanos;
       wasFarBehind |= highestApplied - applied > MAX_CLOSE_ENTRIES;
@@ -110,7 +110,7 @@ final class Experience {
   }
 
   /** Empty if it is close behind. */
- Set<Circumstance> lag() {
+  Set<Circumstance> lag() {
     Set<Circumstance> found = EnumSet.noneOf(Circumstance.class);
     if (wasFarBehind) {
       found.add(Circumstance.FAR_BEHIND);

@@ -1,9 +1,9 @@
 package labkit.cluster.requirements;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** The recent calls to a server, or to all servers of a group. */
 final class Load {
@@ -23,16 +23,16 @@ final class Load {
   private int callsInSeries;
   private final Set<Object> operationsSinceIdle = new HashSet<>();
 
- /** The retries and steps of one operation are calls too, but they alone are no load. */
- void onCall(Object operation, long nanos) {
+  /** The retries and steps of one operation are calls too, but they alone are no load. */
+  void onCall(Object operation, long nanos) {
     if (nanos - lastCallNanos > MAX_GAP_NANOS) {
       seriesSinceNanos = nanos;
       callsInSeries = 0;
     }
     if (nanos - lastCallNanos > IDLE_NANOS) {
- operationsSinceIdle.clear();
- }
- operationsSinceIdle.add(operation);
+      operationsSinceIdle.clear();
+    }
+    operationsSinceIdle.add(operation);
     callsInSeries++;
     lastCallNanos = nanos;
   }

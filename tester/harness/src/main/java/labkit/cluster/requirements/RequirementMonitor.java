@@ -36,7 +36,7 @@ public final class RequirementMonitor {
   private final Findings findings;
   private final Traffic traffic = new Traffic();
   private final ClerkReplies clerkReplies = new ClerkReplies();
- private final Deadlines deadlines;
+  private final Deadlines deadlines;
   private final CallChecks calls;
   private final Map<Integer, Group> groups = new TreeMap<>();
 
@@ -229,8 +229,8 @@ public final class RequirementMonitor {
         Server target = called.target().map(this::server).orElse(null);
         calls.onCalled(called, target != null && target.state.isLeader(), nanos);
         clerkReplies.onCalled(called.client(), nanos);
- if (target != null) {
- check(nanos); // or a submit that returns at once would never count
+        if (target != null) {
+          check(nanos); // or a submit that returns at once would never count
         }
       }
       case Event.Returned returned -> calls.onEnded(returned.operation());

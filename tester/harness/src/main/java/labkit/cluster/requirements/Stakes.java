@@ -1,12 +1,12 @@
 package labkit.cluster.requirements;
 
-import java.util.Optional;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.List;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import labkit.Requirement;
 import labkit.events.Caller;
@@ -19,7 +19,7 @@ import labkit.messages.MessageFields;
  * Knows when each requirement is <em>at stake</em>, which is when a bug could violate it. That
  * depends on what happens to a server, and not on how soon its code reacts.
  *
-  * <p>Requirements that are at stake at the same moments share a stake, which is named after the
+ * <p>Requirements that are at stake at the same moments share a stake, which is named after the
  * first of them in the catalog's circumstances.txt.
  *
  * <p>This measures the tests, and judges no solution. It reads the terms in messages, so it cannot
@@ -102,10 +102,12 @@ final class Stakes {
     switch (event) {
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
           onSent(sent.rpc(), sent.from().number(), sent.request(), nanos);
-      case Event.Sent sent -> requests.put(sent.rpc(), List.of(sent.method(), sent.request().text()));
+      case Event.Sent sent ->
+          requests.put(sent.rpc(), List.of(sent.method(), sent.request().text()));
       case Event.Answered(long rpc, int server, MessageJson reply) -> {
         onSent(rpc, server, reply, nanos);
-        if (lab == 5 && MessageFields.of(reply).text("err").filter("ErrWrongGroup"::equals).isPresent()) {
+        if (lab == 5
+            && MessageFields.of(reply).text("err").filter("ErrWrongGroup"::equals).isPresent()) {
           at(server, nanos, it -> it.atStake(Requirement.WRONG_GROUP));
         }
       }
@@ -170,9 +172,11 @@ final class Stakes {
       return;
     }
     if (stranded.remove(place.server)) {
- overruled.add(place.server);
- }
- if (lab == 3) { place.atStake(Requirement.ONE_LEADER); } else if (place.server.state.isLeader() && calls.hasSubmitsAt(place.server.id)) {
+      overruled.add(place.server);
+    }
+    if (lab == 3) {
+      place.atStake(Requirement.ONE_LEADER);
+    } else if (place.server.state.isLeader() && calls.hasSubmitsAt(place.server.id)) {
       place.atStake(Requirement.DEPOSED_SUBMIT);
     }
   }
@@ -183,9 +187,9 @@ final class Stakes {
       place.atStake(Requirement.FOLLOWER_SUBMIT);
     } else if (place.isInMajority()) {
       place.atStake(place.group.isWhole() ? Requirement.SUBMIT_RETURNS : Requirement.EXECUTION);
- } else {
- stranded.add(place.server);
- }
+    } else {
+      stranded.add(place.server);
+    }
   }
 
   private void onServerEvent(Event.ServerEvent event, Place place) {
@@ -201,7 +205,8 @@ final class Stakes {
       case Event.SnapshotTaken _ -> place.atStake(Requirement.SNAPSHOT_TRIMS);
       case Event.Saved saved when lab == 4 && saved.isNewSnapshot() ->
           place.atStake(Requirement.LOG_LIMIT);
-      case Event.Crashed _ when lab == 3 && !isShutDown -> place.atStake(Requirement.RESTART_KEEPS_STATE);
+      case Event.Crashed _ when lab == 3 && !isShutDown ->
+          place.atStake(Requirement.RESTART_KEEPS_STATE);
       default -> {}
     }
   }
@@ -219,13 +224,15 @@ final class Stakes {
   private void onShutdown(long nanos) {
     isShutDown = true;
     for (Group group : groups.values()) {
-      group.running().forEach(it -> of(group).atStake(Requirement.SILENCE_AFTER_KILL, it.id, nanos));
+      group
+          .running()
+          .forEach(it -> of(group).atStake(Requirement.SILENCE_AFTER_KILL, it.id, nanos));
     }
   }
 
   private void onApplied(Place place, Requirement ifOverruled) {
     if (overruled.remove(place.server)) {
- place.atStake(ifOverruled);
+      place.atStake(ifOverruled);
     }
     if (lab < 5 && place.isInMajority() && !place.server.state.isLeader()) {
       place.atStake(lab == 3 ? Requirement.FOLLOWER_PROGRESS : Requirement.REPLICAS_CATCH_UP);
@@ -274,7 +281,8 @@ final class Stakes {
           && traffic.isKeptWaiting(leader.id, nanos)) {
         of(group).atStake(Requirement.RESEND, leader.id, nanos);
       }
-      boolean isLeaderless = lab == 3 && leader == null && nanos - group.calmSinceNanos() > LEADERLESS_NANOS;
+      boolean isLeaderless =
+          lab == 3 && leader == null && nanos - group.calmSinceNanos() > LEADERLESS_NANOS;
       for (Server server : group.majority()) {
         if (isLeaderless || hasSettledLeader) {
           Requirement requirement = isLeaderless ? Requirement.ELECTION : Requirement.STABLE_LEADER;

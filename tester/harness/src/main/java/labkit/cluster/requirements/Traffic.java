@@ -1,10 +1,10 @@
 package labkit.cluster.requirements;
 
-import labkit.events.MessageJson;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import labkit.events.Caller;
+import labkit.events.MessageJson;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ final class Traffic {
   static final class Flight {
     final Caller from;
     final int to;
- MessageJson reply = MessageJson.NONE;
+    MessageJson reply = MessageJson.NONE;
 
     /** Its loss is no fault of the network's, because the receiver was down or cut off. */
     private final boolean isHopeless;
@@ -62,7 +62,7 @@ final class Traffic {
     Flight flight = flights.get(rpc);
     if (flight != null) {
       flight.isInHandler = false;
- flight.reply = reply;
+      flight.reply = reply;
       flight.departedNanos = nanos;
     }
   }
@@ -94,7 +94,8 @@ final class Traffic {
   /** Whether the network is holding back an RPC of this server, or its reply. */
   boolean isKeptWaiting(int server, long nanos) {
     return flights.values().stream()
-        .anyMatch(it -> it.from.equals(Caller.server(server)) && !it.isHopeless && it.isLate(nanos));
+        .anyMatch(
+            it -> it.from.equals(Caller.server(server)) && !it.isHopeless && it.isLate(nanos));
   }
 
   private void checkLate(Flight flight, long nanos) {
