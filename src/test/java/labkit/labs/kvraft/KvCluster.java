@@ -191,10 +191,7 @@ public final class KvCluster implements AttackTarget {
   /** Checks that the history of all clients so far is linearizable. */
   public void checkHistory() {
     history.checkLinearizable();
-    Optional<String> problem = cluster.run().requirements().flatMap(it -> it.describeWrongLeader());
-    if (problem.isPresent()) {
-      throw CheckFailedError.fatal("%s", problem.get());
-    }
+    Guarantees.of(servers()).ifPresent(Guarantees::checkLeadersNamed);
   }
 
   /**

@@ -7,6 +7,7 @@ import labkit.cluster.ClerkConnections;
 import labkit.cluster.ClientHistory;
 import labkit.cluster.Cluster;
 import labkit.cluster.clients.RecordedStore;
+import labkit.cluster.raft.Guarantees;
 
 /** A student's clerk for the replicated service, which can also report the leader. */
 public final class RecordedClerk extends RecordedStore implements AutoCloseable {
@@ -31,7 +32,7 @@ public final class RecordedClerk extends RecordedStore implements AutoCloseable 
 
   @Override
   protected void onReturned() {
-    cluster.run().requirements().ifPresent(it -> it.onLeaderNamed(client(), clerk.leader()));
+    Guarantees.of(cluster.servers()).ifPresent(it -> it.onLeaderNamed(client(), clerk.leader()));
   }
 
   /** The server that the clerk believes to be the leader. */
