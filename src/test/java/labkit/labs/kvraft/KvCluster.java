@@ -224,6 +224,7 @@ public final class KvCluster implements AttackTarget, ScenarioSteps {
   /** Checks that the history of all clients so far is linearizable. */
   public void checkHistory() {
     history.checkLinearizable();
+    Guarantees.of(servers()).ifPresent(Guarantees::checkLeadersNamed);
   }
 
   /**

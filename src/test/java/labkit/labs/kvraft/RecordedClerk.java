@@ -7,6 +7,7 @@ import labkit.cluster.ClerkConnections;
 import labkit.cluster.ClientHistory;
 import labkit.cluster.Cluster;
 import labkit.cluster.clients.RecordedStore;
+import labkit.cluster.raft.Guarantees;
 
 /** A student's clerk for the replicated service, which can also report the leader. */
 public final class RecordedClerk extends RecordedStore implements AutoCloseable {
@@ -27,6 +28,11 @@ public final class RecordedClerk extends RecordedStore implements AutoCloseable 
       int client, Cluster cluster, KvClerk.Factory factory, ClientHistory history) {
     ClerkConnections ends = cluster.makeClerkEnds(client);
     return new RecordedClerk(client, cluster, ends, factory.make(ends.ends()), history);
+  }
+
+  @Override
+  protected void onReturned() {
+    Guarantees.of(cluster.servers()).ifPresent(it -> it.onLeaderNamed(client(), clerk.leader()));
   }
 
   /** The server that the clerk believes to be the leader. */

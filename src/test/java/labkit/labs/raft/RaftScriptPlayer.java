@@ -21,6 +21,7 @@ import labkit.script.Action.OfExploration;
 import labkit.script.Action.OfRaft;
 import labkit.script.Action.OfServers;
 import labkit.script.Action.Offer;
+import labkit.script.Action.ShutDown;
 import labkit.script.Action.SnapshotAtAnyPoint;
 import labkit.script.Action.Submit;
 import labkit.script.Action.TakeSnapshot;
@@ -34,6 +35,7 @@ import raft.RaftPeer;
   ExpectAppliedAnywhere.class,
   Offer.class,
   OfBackgroundCalls.class,
+  ShutDown.class,
   SnapshotAtAnyPoint.class
 })
 public abstract class RaftScriptPlayer {

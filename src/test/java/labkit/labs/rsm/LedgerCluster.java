@@ -4,9 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
@@ -47,6 +51,7 @@ public final class LedgerCluster implements AttackTarget, ScenarioSteps {
 
   private static final Duration ELECTION = Requirement.EXECUTION.limit(); // 10 s
   private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
+  private static final Duration KILL_LIMIT = Duration.ofSeconds(2);
   private static final int MAX_LEADERS = 5;
   private static final int MAX_BACKLOG = 100;
 
@@ -69,6 +74,9 @@ public final class LedgerCluster implements AttackTarget, ScenarioSteps {
 
   /** The replicas on which {@link #kill} has been called. */
   private final Queue<Member> killed = new ConcurrentLinkedQueue<>();
+
+  /** The latest call to each server's kill(). */
+  private final Map<Integer, Future<?>> killCalls = new TreeMap<>();
 
   public LedgerCluster(RsmPeer.Factory factory, int maxRaftState, String title) {
     this(factory, SERVERS, maxRaftState, title);
@@ -248,7 +256,7 @@ public final class LedgerCluster implements AttackTarget, ScenarioSteps {
     killed.add(member);
     Guarantees.of(servers()).ifPresent(it -> it.onKill(server));
     servers().disconnect(server);
-    var _ =
+    Future<?> call =
         cluster
             .run()
             .fork(
@@ -261,6 +269,7 @@ public final class LedgerCluster implements AttackTarget, ScenarioSteps {
                               member.rsm.kill();
                               return member;
                             }));
+    killCalls.put(server, call);
   }
 
   /** Gives another maxRaftState to the servers that start from now on. */
@@ -276,9 +285,15 @@ public final class LedgerCluster implements AttackTarget, ScenarioSteps {
     servers().startAll();
   }
 
-  public void restartKilled() {
+  /** Call this once no thread is stalled, because it also checks that kill() returns. */
+  public void restartKilled() throws InterruptedException {
     for (int server : servers().all()) {
       if (killed.contains(members.get(server))) {
+        Future<?> call = killCalls.get(server);
+        if (call != null && !call.isDone() && !Await.until(KILL_LIMIT, call::isDone)) {
+          throw CheckFailedError.fatal(
+              "kill() on server %d has not returned after %d s", server, KILL_LIMIT.toSeconds());
+        }
         servers().crash(server);
         servers().start(server);
       }

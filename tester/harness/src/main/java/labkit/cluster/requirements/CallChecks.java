@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import labkit.Requirement;
 import labkit.cluster.requirements.Deadlines.Complaint;
@@ -93,6 +94,13 @@ final class CallChecks {
 
   boolean isMovingShards(int client) {
     return calls.values().stream().anyMatch(it -> it.event.client() == client && it.movesShards());
+  }
+
+  Optional<Event.Called> pendingCall(int client) {
+    return calls.values().stream()
+        .map(it -> it.event)
+        .filter(it -> it.client() == client)
+        .findFirst();
   }
 
   void onReachChanged(Event.ClientReachChanged change, long nanos) {

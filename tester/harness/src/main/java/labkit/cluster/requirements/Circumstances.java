@@ -28,6 +28,8 @@ final class Circumstances {
       EnumSet.of(
           Requirement.START_RETURNS,
           Requirement.DEPOSED_SUBMIT,
+          Requirement.OVERWRITTEN_SUBMIT,
+          Requirement.COVERED_SUBMIT,
           Requirement.FOLLOWER_SUBMIT,
           Requirement.KILLED_SUBMIT);
 
@@ -57,13 +59,14 @@ final class Circumstances {
     }
   }
 
-  void onCall(int server, long nanos) {
-    load.onCall(nanos);
-    of(server).load.onCall(nanos);
+  void onCall(int server, Object operation, long nanos) {
+    load.onCall(operation, nanos);
+    of(server).load.onCall(operation, nanos);
   }
 
   void atStake(Requirement requirement, int server, long nanos) {
     Set<Circumstance> known = of(server).history();
+    known.addAll(of(server).lag());
     Load calls = ABOUT_OWN_CALLS.contains(requirement) ? of(server).load : load;
     calls.at(nanos).ifPresent(known::add);
     Stake stake = new Stake(requirement, server, known, nanos - nanos % TICK_NANOS);
@@ -80,10 +83,11 @@ final class Circumstances {
         experience.beginOutage();
       }
       Server server = group.server(id);
+      if (server != null) {
+        experience.onApplied(server.applied);
+      }
       experience.update(
-          server == null || !group.majority().contains(server),
-          server == null ? 0 : group.highestApplied() - server.applied,
-          nanos);
+          server == null || !group.majority().contains(server), group.highestApplied(), nanos);
     });
     open.removeIf(stake -> isSettled(stake, nanos));
   }
@@ -110,10 +114,13 @@ final class Circumstances {
     });
   }
 
-  /** The lag is read last, because a server that returns gets its snapshot only after the news. */
+  /** The lag is read again, because a server that returns gets its snapshot only after the news. */
   private void report(Stake stake, Set<Circumstance> sequel) {
     Set<Circumstance> all = of(stake.server).lag();
     all.addAll(stake.known);
+    if (all.stream().noneMatch(it -> it.aspect == Circumstance.Aspect.LAG)) {
+      all.add(Circumstance.CLOSE_BEHIND);
+    }
     all.addAll(sequel);
     Cell.allOf(stake.requirement, all).forEach(listener);
   }
