@@ -47,7 +47,11 @@ class XmlReportTest {
   void recordsTheSeed() throws Exception {
     begin("TestBasic4A");
 
-    assertThat(XPathFactory.newInstance().newXPath().evaluate("//property[@name='lab.seed']/@value", report())).isEqualTo("42");
+    assertThat(
+            XPathFactory.newInstance()
+                .newXPath()
+                .evaluate("//property[@name='lab.seed']/@value", report()))
+        .isEqualTo("42");
   }
 
   @Test

@@ -82,7 +82,8 @@ public final class GraderCommand {
       "2:invalid arguments, plan or stored file, or the sandbox does not work";
   static final String HELP_KEY =
       "The secret key for the hidden seeds, if it has been moved since grading.";
-  static final String HELP_GO_BACK = "Lets the file bring back values that have been changed since.";
+  static final String HELP_GO_BACK =
+      "Lets the file bring back values that have been changed since.";
   static final String HELP_ID_COLUMN =
       "The column with the students' IDs, if it is not recognized.";
   static final String HELP_OUT =

@@ -93,6 +93,7 @@ final class PlanHistory {
     return !version.replaces.isEmpty()
         || (!seen.isEmpty()
             && facts.read(VERSION, Version.class).stream()
-                .noneMatch(it -> seen.contains(it.name()) && it.content().text.equals(version.text)));
+                .noneMatch(
+                    it -> seen.contains(it.name()) && it.content().text.equals(version.text)));
   }
 }

@@ -66,7 +66,7 @@ final class PointsCommand extends GraderCommand.Subcommand {
           "%s has no part that is graded by hand; add one, as in \"byHand\": {\"Design\": 10}"
               .formatted(open.assignment().planFile()));
     }
-    
+
     PointsSheet sheet = new PointsSheet(file, idColumn, grades.current(), plan);
     new EditGuard(open.results()).checkReportsAnd(sheet.entries().keySet());
     sheet.problems().forEach(System.out::println);

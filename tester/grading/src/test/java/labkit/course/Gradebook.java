@@ -91,7 +91,7 @@ final class Gradebook {
     for (String id : batch.rows()) {
       Reading reading = new RowReader(out, plan, testList).read(id).orElseThrow();
       reading.messages().forEach(message -> printed.add(id + ": " + message));
-            printed.addAll(updateRow(id));
+      printed.addAll(updateRow(id));
       store(id, reading.submission());
     }
     printed.addAll(new IdentityNotes(out).possibleDuplicates(batch.rows()));

@@ -97,10 +97,11 @@ class GradebookRoundTripTest {
         Points Possible,,,,100,100
         Ada,101,ada,A,50.00,
         """;
-    assertThatThrownBy(() -> {
-          Files.writeString(course.input, download);
-          course.exportInput(new GradebookOptions("Lab 5", null, null));
-        })
+    assertThatThrownBy(
+            () -> {
+              Files.writeString(course.input, download);
+              course.exportInput(new GradebookOptions("Lab 5", null, null));
+            })
         .hasMessageContaining("this assignment's grades are in \"Lab 4 (7)\"");
   }
 

@@ -80,7 +80,8 @@ class OtherLabsTest {
             "raft/Raft.java",
             Files.readAllBytes(ProjectLayout.CURRENT.skeletons().resolve("raft/Raft.java")));
     Path batch = folder.resolve("class");
-    TestArchives.put(batch, "ada_1_101_lab.zip", TestArchives.zip(project("", "raft", FIRST), _ -> 1));
+    TestArchives.put(
+        batch, "ada_1_101_lab.zip", TestArchives.zip(project("", "raft", FIRST), _ -> 1));
     TestArchives.put(batch, "ada_1_102_lab-1.zip", TestArchives.zip(starter, _ -> 2));
 
     gradebook.grade(batch);

@@ -142,7 +142,8 @@ final class CourseModel {
   private List<Grade> finishedGrades(String id, Rules rules) {
     Student student = student(id);
     if (!hasDecision(id)) {
-      return List.of(lacksPoints(id, rules) ? Grade.REVIEW : new Grade("GRADED", earned(id, rules)));
+      return List.of(
+          lacksPoints(id, rules) ? Grade.REVIEW : new Grade("GRADED", earned(id, rules)));
     }
     boolean disagree = pointsOf(student.decisions).size() > 1;
     return standing(student.decisions).stream()

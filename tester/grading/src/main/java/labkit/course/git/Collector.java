@@ -48,13 +48,15 @@ public record Collector(
    * @param onOutcome gets a student's ID, and what became of one of their values
    */
   public void enter(
-      RepositoryRoster roster, ZonedDateTime deadline, boolean mayGoBack, BiConsumer<String, Outcome> onOutcome)
+      RepositoryRoster roster,
+      ZonedDateTime deadline,
+      boolean mayGoBack,
+      BiConsumer<String, Outcome> onOutcome)
       throws IOException {
     for (Student student : roster.students()) {
       Entries entries = new Entries(results.submissionFolder(student.id()), plan);
       for (Map.Entry<String, String> entry : student.entries().entrySet()) {
-        onOutcome.accept(
-            student.id(), entries.enter(entry.getKey(), entry.getValue(), mayGoBack));
+        onOutcome.accept(student.id(), entries.enter(entry.getKey(), entry.getValue(), mayGoBack));
       }
       onOutcome.accept(
           student.id(),

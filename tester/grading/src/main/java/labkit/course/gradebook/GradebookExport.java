@@ -252,7 +252,8 @@ public final class GradebookExport {
       feedback.putIfAbsent(name.get(), FeedbackZip.pack(name.get(), page));
     } else {
       String folder = submission.isFromGit() ? submission.id() + "/" : "";
-      manualFeedback.put(folder + layout.manualFeedbackName(student), page.getBytes(StandardCharsets.UTF_8));
+      manualFeedback.put(
+          folder + layout.manualFeedbackName(student), page.getBytes(StandardCharsets.UTF_8));
       if (!submission.isFromGit()) { // then that is expected, for the whole class
         findings.add(Kind.MANUAL_FEEDBACK, describe(student));
       }

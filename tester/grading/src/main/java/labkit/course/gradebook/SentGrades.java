@@ -39,7 +39,11 @@ final class SentGrades {
    * @param sent the grades in that file, which may never have been imported
    * @param confirmed the grades that it left out because the download already had them
    */
-  record Export(long writtenMillis, @Nullable String column, Map<String, String> sent, Map<String, String> confirmed) {
+  record Export(
+      long writtenMillis,
+      @Nullable String column,
+      Map<String, String> sent,
+      Map<String, String> confirmed) {
 
     private Optional<String> gradeOf(String student) {
       return Optional.ofNullable(sent.getOrDefault(student, confirmed.get(student)));
@@ -77,7 +81,8 @@ final class SentGrades {
 
   /** Whether a download is too old to show what became of a grade sent for these students. */
   boolean hasSentSince(Instant downloaded, Collection<String> students) {
-    return toThisColumn().filter(export -> export.writtenMillis > downloaded.toEpochMilli())
+    return toThisColumn()
+        .filter(export -> export.writtenMillis > downloaded.toEpochMilli())
         .anyMatch(export -> students.stream().anyMatch(export.sent::containsKey));
   }
 

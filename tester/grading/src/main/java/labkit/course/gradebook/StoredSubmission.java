@@ -79,13 +79,15 @@ record StoredSubmission(
               .filter(
                   result -> all.isComputed() || files.equals(Optional.of(result.submissionHash())));
       Optional<AboutFile> about = AboutFile.read(folder);
-      submissions.add(new StoredSubmission(
+      submissions.add(
+          new StoredSubmission(
               id,
               current,
               current.isPresent() && (all.isComputed() || current.get().follows(plan, folder)),
               numberedUpload(folder, owner),
               authors(folder, owner),
-              about.map(StoredSubmission::doubtsIn).orElse(List.of()), about.map(AboutFile::commit).isPresent()));
+              about.map(StoredSubmission::doubtsIn).orElse(List.of()),
+              about.map(AboutFile::commit).isPresent()));
     }
     return submissions;
   }

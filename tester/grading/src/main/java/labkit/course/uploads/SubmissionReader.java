@@ -129,7 +129,9 @@ public final class SubmissionReader {
             ? List.of()
             : Stream.concat(
                     uploads.stream().flatMap(it -> Authorship.doubtAbout(it.contents()).stream()),
-                    Authorship.doubtAboutCanvasNames(uploads).or(() -> Authorship.doubtAboutNamesakes(uploads)).stream())
+                    Authorship.doubtAboutCanvasNames(uploads)
+                        .or(() -> Authorship.doubtAboutNamesakes(uploads))
+                        .stream())
                 .toList();
     if (!authors.isEmpty()) {
       return authors;

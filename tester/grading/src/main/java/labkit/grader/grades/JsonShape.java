@@ -96,13 +96,19 @@ final class JsonShape {
     } else if (json instanceof JsonObject object) {
       checkFields(object, FIELDS.get((Class<?>) type), path);
     } else {
-      expect(false, () -> StringUtils.defaultIfEmpty(path.get(), "the top-level value"), "an object", json);
+      expect(
+          false,
+          () -> StringUtils.defaultIfEmpty(path.get(), "the top-level value"),
+          "an object",
+          json);
     }
   }
 
-  private void expect(boolean condition, Supplier<String> path, String expected, JsonElement found) {
+  private void expect(
+      boolean condition, Supplier<String> path, String expected, JsonElement found) {
     if (!condition) {
-      problems.add("%s must be %s, not %s".formatted(path.get(), expected, excerpt(found.toString())));
+      problems.add(
+          "%s must be %s, not %s".formatted(path.get(), expected, excerpt(found.toString())));
     }
   }
 
@@ -128,7 +134,10 @@ final class JsonShape {
     expect(json.isJsonObject(), path, "an object", json);
     if (json instanceof JsonObject object) {
       for (String key : object.keySet()) {
-        check(object.get(key), valueType, () -> path.get() + "." + PlainText.sanitizeLine(key, MAX_MAP_KEY_LENGTH));
+        check(
+            object.get(key),
+            valueType,
+            () -> path.get() + "." + PlainText.sanitizeLine(key, MAX_MAP_KEY_LENGTH));
       }
     }
   }

@@ -15,7 +15,7 @@ import labkit.grader.grades.SubmissionResult.PartResult;
 
 /**
  * Finds the parts of a plan in which even a correct solution earns nothing, by scoring one that
- * never fails. 
+ * never fails.
  */
 public record UnreachablePoints(Plan plan, TestList testList) {
 
