@@ -1,6 +1,7 @@
 package labkit.course.copies;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,7 +42,8 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
 
   /** Finds all copies in a class. Copies of the kit's solutions come first. */
   public static List<Copies> find(ClassResults all, TestList testList) throws IOException {
-    Fingerprints fingerprints = new Fingerprints(testList.project());
+    FingerprintCache cache = FingerprintCache.read(all.resultsFolder());
+    Fingerprints fingerprints = new Fingerprints(testList.project(), cache);
     // Earlier kits stored the given packages among the student's sources.
     Set<String> compared =
         all.readPlan(testList).map(it -> it.submittedPackages(testList)).orElseGet(HashSet::new);
@@ -58,6 +60,10 @@ public record Copies(String kitSolution, List<String> packages, List<String> ids
     submissions.values().forEach(packages -> packages.values().forEach(submitted::addAll));
     List<SolvedPackage> solutions =
         kitSolutions(testList.project(), fingerprints, compared, submitted);
+    if (all.isComputed() && Files.isWritable(all.resultsFolder())) {
+      cache.write(all.resultsFolder());
+    }
+
     Map<SolvedPackage, List<String>> idsByCode = new LinkedHashMap<>();
     submissions.forEach((id, packages) ->
         packages.forEach((name, files) ->

@@ -14,7 +14,6 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.Resources;
 import labkit.files.FileTree;
-import labkit.files.SourceText;
 import labkit.solution.KitFiles;
 import labkit.solution.SourceFingerprint;
 import org.apache.commons.lang3.StringUtils;
@@ -34,7 +33,10 @@ public final class Fingerprints {
 
   private final Set<String> starterCode = new HashSet<>();
 
-  Fingerprints(ProjectLayout project) throws IOException {
+  private final FingerprintCache cache;
+
+  Fingerprints(ProjectLayout project, FingerprintCache cache) throws IOException {
+    this.cache = cache;
     byPackage(project.skeletons(), _ -> true).values().forEach(starterCode::addAll);
     Resources.text(Fingerprints.class, RELEASED_SKELETONS)
         .lines()
@@ -45,7 +47,7 @@ public final class Fingerprints {
   /** A release's lines in {@link #RELEASED_SOLUTIONS}. */
   public static List<String> entries(String commit, Path sources, ProjectLayout project)
       throws IOException {
-    return new Fingerprints(project)
+    return new Fingerprints(project, new FingerprintCache(Map.of()))
         .byPackage(sources, Lab.allPackages(project)::contains).entrySet().stream()
             .map(it ->
                 String.join(
@@ -67,7 +69,7 @@ public final class Fingerprints {
       Path relative = root.relativize(file);
       String name = relative.getName(0).toString();
       if (isWanted.test(name) && !omitted.contains(name) && isSolutionFile(relative)) {
-        String fingerprint = SourceFingerprint.of(SourceText.of(Files.readAllBytes(file)).text());
+        String fingerprint = cache.fingerprintOf(file);
         if (starterCode.contains(fingerprint)) {
           continue;
         }
