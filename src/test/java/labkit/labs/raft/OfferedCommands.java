@@ -29,6 +29,9 @@ public final class OfferedCommands {
   /** With all servers connected, describes a command that is not at the index that it was given. */
   public Optional<String> check() throws InterruptedException {
     Guarantees.checkCatchUp(cluster.servers());
+    if (cluster.servers().snapshotSize() > 0) { // Part 3D introduces persistBytes()
+      cluster.checkPersistBytes(); // before another save can correct a stale size
+    }
     cluster.agree();
     List<Object> log = cluster.appliedBy(0);
     for (Offered offer : offered) {

@@ -413,12 +413,6 @@ public final class ExplorationActions implements ScriptPlay.Performer {
         servers.endFaults();
         Guarantees.checkCatchUp(group.servers());
       }
-      // Part 3D introduces persistBytes(), and the next save could correct a stale size.
-      if (group instanceof RaftCluster cluster
-          && script.has(ExpectRecovery.class)
-          && cluster.servers().snapshotSize() > 0) {
-        cluster.checkPersistBytes();
-      }
     }
     return lab.perform(new ExpectAgreement());
   }
