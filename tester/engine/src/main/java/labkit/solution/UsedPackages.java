@@ -43,7 +43,9 @@ public final class UsedPackages {
     Set<String> used = new HashSet<>(packages);
     Deque<String> unread = new ArrayDeque<>(packages);
     long charactersRead = 0;
-    while (!unread.isEmpty() && !used.containsAll(files.keySet()) && charactersRead <= maxCharacters) {
+    while (!unread.isEmpty()
+        && !used.containsAll(files.keySet())
+        && charactersRead <= maxCharacters) {
       for (T file : files.getOrDefault(unread.pop(), List.of())) {
         String text = reader.apply(file).text();
         charactersRead += text.length();

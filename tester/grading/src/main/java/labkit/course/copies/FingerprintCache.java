@@ -12,7 +12,9 @@ import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.JsonFile;
 import labkit.solution.SourceFingerprint;
 
-/** Spares each command from tokenizing a whole class's sources again. It may be lost at any time. */
+/**
+ * Spares each command from tokenizing a whole class's sources again. It may be lost at any time.
+ */
 final class FingerprintCache {
 
   private static final String NAME = ".cache.json";
