@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.command.TargetFolder;
@@ -393,10 +394,11 @@ class SelfGradingTest {
     Files.writeString(file, Files.readString(file).replace(text, replacement));
   }
 
-  private static List<String> suspectsIn(Output output) {
+  /** As one line, because only a grade wraps its long lines. */
+  private static String suspectsIn(Output output) {
     return output.rows().stream()
         .dropWhile(it -> !it.equals(Report.SUSPECTS_HEADING))
         .takeWhile(it -> !it.matches("(replay|note|timeline): .*"))
-        .toList();
+        .collect(Collectors.joining(" "));
   }
 }
