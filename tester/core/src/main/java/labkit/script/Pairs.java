@@ -17,7 +17,7 @@ final class Pairs {
   /** The steps that have several options. */
   private final int[] choices;
 
-  /** Each option of those steps has a number, and this is that of each step's first option. */
+  /** Options are numbered across steps. This holds the number of each step's first option. */
   private final int[] offsets;
 
   private Pairs(List<List<Option>> steps) {

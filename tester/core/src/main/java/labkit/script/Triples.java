@@ -35,7 +35,7 @@ final class Triples {
     width = steps.stream().mapToInt(List::size).max().orElse(0);
   }
 
-  /** The options are those of all steps. A choice may count twice, for tables with few choices. */
+  /** Takes one option per step. A choice may count twice, for tables with few choices. */
   void add(Scenario scenario, List<Option> chosen) {
     int[] options =
         IntStream.range(0, choices.length)
