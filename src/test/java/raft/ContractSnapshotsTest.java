@@ -9,11 +9,12 @@ import java.util.Optional;
 import labkit.cluster.LabTest;
 import labkit.cluster.clients.Await;
 import labkit.cluster.environment.NetworkRecorder.Request;
+import labkit.cluster.environment.OldRequests;
 import labkit.cluster.raft.ForgetfulService;
 import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
-import labkit.labs.raft.OldRequests;
 import org.junit.jupiter.api.Test;
+import raft.RaftPeer;
 
 /** Contract tests like those in {@link ContractRaftTest}, but for snapshots (3D). */
 @LabTest
@@ -41,37 +42,16 @@ class ContractSnapshotsTest {
     // No snapshot covers this command, so it must be restored from the log exactly as it was.
     cluster.one("any text: \"quotes\", \\ and\nlines;\u0085\u00e4 \ud83d\ude00", SERVERS);
 
-    checkPersistBytes(cluster);
+    cluster.checkPersistBytes();
 
     // Restart one server alone first, so that no peer can send it a snapshot.
     cluster.crashAll();
     cluster.restart(1);
-    checkPersistBytes(cluster);
+    cluster.checkPersistBytes();
     Thread.sleep(Duration.ofSeconds(1));
     cluster.restart(0, 2);
     cluster.oneWithRetry(cluster.randomCommand(), SERVERS);
     cluster.end();
-  }
-
-  /** Retries, because Raft may occasionally persist something between the two readings. */
-  private static void checkPersistBytes(RaftCluster cluster) throws InterruptedException {
-    int tries = 10;
-    for (int server : cluster.connectedServers()) {
-      int said = cluster.persistBytes(server).orElseThrow();
-      int saved = cluster.raftStateSize(server);
-      for (int i = 1; i < tries && said != saved; i++) {
-        Thread.sleep(50);
-        said = cluster.persistBytes(server).orElseThrow();
-        saved = cluster.raftStateSize(server);
-      }
-      expect(
-          said == saved,
-          "persistBytes() on server %d returned %d, but its Raft state is %d bytes"
-              + " (excluding the snapshot)",
-          server,
-          said,
-          saved);
-    }
   }
 
   // Contract (ApplyMsg.Snapshot): its term is the term of the last entry that the snapshot covers,

@@ -12,9 +12,8 @@ import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.HighTerms;
 import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
-import labkit.labs.raft.CommandStream;
-import labkit.labs.raft.TortureSteps;
 import org.junit.jupiter.api.Test;
+import raft.RaftPeer;
 
 /**
  * Torture tests, which the kit adds to the course's. They reach the high terms, long logs and
@@ -35,6 +34,9 @@ class TortureNumbersTest {
 
   /** The shortest time between two commands that the lab announces. */
   private static final Duration RAPID = Duration.ofMillis(1);
+
+  /** Entries can arrive faster than this, so a follower's applier falls far behind its log. */
+  private static final Duration EXECUTION_TIME = RAPID.dividedBy(10);
 
   /** The Raft under test. */
   RaftPeer.Factory raft() {
@@ -105,7 +107,7 @@ class TortureNumbersTest {
   // have to backtrack over the whole log, and fast backtracking is not required until Part 3C.
   @Test
   void TestTortureLag3B() throws InterruptedException {
-    RaftCluster cluster = new RaftCluster(3, RELIABLE, raft());
+    RaftCluster cluster = RaftCluster.withBusyServices(3, RELIABLE, raft(), EXECUTION_TIME);
     int late = cluster.random().nextInt(3);
     cluster.crash(late);
     cluster.begin("Torture test: a follower is missing thousands of entries");

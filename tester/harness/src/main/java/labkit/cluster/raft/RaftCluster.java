@@ -64,6 +64,12 @@ public final class RaftCluster extends RaftServers implements AttackTarget, Scen
     this(size, net, factory, (_, _) -> false, _ -> Duration.ZERO);
   }
 
+  /** Starts a cluster whose service takes this long for each command, and takes no snapshots. */
+  public static RaftCluster withBusyServices(
+      int size, Cluster.Net net, RaftPeer.Factory factory, Duration commandDelay) {
+    return new RaftCluster(size, net, factory, (_, _) -> false, _ -> commandDelay);
+  }
+
   /** Starts a cluster whose service takes a snapshot every {@link #SNAPSHOT_INTERVAL} commands. */
   public static RaftCluster withSnapshots(int size, Cluster.Net net, RaftPeer.Factory factory) {
     return withSnapshots(size, net, factory, SNAPSHOT_INTERVAL);
