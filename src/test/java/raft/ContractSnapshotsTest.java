@@ -9,12 +9,11 @@ import java.util.Optional;
 import labkit.cluster.LabTest;
 import labkit.cluster.clients.Await;
 import labkit.cluster.environment.NetworkRecorder.Request;
-import labkit.cluster.environment.OldRequests;
 import labkit.cluster.raft.ForgetfulService;
 import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
+import labkit.labs.raft.OldRequests;
 import org.junit.jupiter.api.Test;
-import raft.RaftPeer;
 
 /** Contract tests like those in {@link ContractRaftTest}, but for snapshots (3D). */
 @LabTest

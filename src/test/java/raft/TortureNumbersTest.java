@@ -12,8 +12,9 @@ import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.HighTerms;
 import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
+import labkit.labs.raft.CommandStream;
+import labkit.labs.raft.TortureSteps;
 import org.junit.jupiter.api.Test;
-import raft.RaftPeer;
 
 /**
  * Torture tests, which the kit adds to the course's. They reach the high terms, long logs and
