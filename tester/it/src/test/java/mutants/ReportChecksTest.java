@@ -4,18 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import labkit.MoreOf;
 import labkit.Sampled;
-import labkit.events.Report;
 import labkit.mutation.Claim;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A sample of {@code make report-checks}, and reports that must start at one line. */
+/** A sample of {@code make report-checks}, and reports that must cite a certain method. */
 @Tag("long")
 class ReportChecksTest {
+  private static final Pattern SUSPECT = Pattern.compile("^ +([\\w.]+) \\(\\w+\\.java:\\d+\\) \\|");
+
   @Test
   void findsNothingFalseInASample() throws Exception {
     List<Claim> claims = new ArrayList<>();
@@ -42,22 +44,41 @@ class ReportChecksTest {
       delimiter = '|',
       textBlock =
           """
-          raft/Raft.java | if (index > log.snapshotIndex()) { | if (index > log.snapshotIndex() + 1) { | torture | TestTortureAcknowledged3D | Raft.snapshot (
-          raft/Raft.java | return persister.raftStateSize(); | return persister.raftStateSize() + currentTerm; | raft1 | TestContractRestart3D | Raft.persistBytes (
-          raft/Raft.java | if (!(role instanceof Leader leader)) { | if (!((currentTerm > 0 ? null : role) instanceof Leader leader)) { | raft1 | TestScriptSplitVote3B | Raft.start (
+          raft/Raft.java | if (index > log.snapshotIndex()) { | if (index > log.snapshotIndex() + 1) { | torture | TestTortureAcknowledged3D | Raft.snapshot
+          raft/Raft.java | return persister.raftStateSize(); | return persister.raftStateSize() + currentTerm; | raft1 | TestContractRestart3D | Raft.persistBytes
+          raft/Raft.java | if (!(role instanceof Leader leader)) { | if (!((currentTerm > 0 ? null : role) instanceof Leader leader)) { | raft1 | TestScriptSplitVote3B | Raft.start
           """)
   @Sampled(oneIn = 2)
   void startsWithTheCallThatHasFailed(
       String file, String correct, String wrong, String lab, String test, String place) {
+    assertThat(suspectMethods(new Patch(file, correct, wrong), lab, test)).startsWith(place);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          raft/Raft.java | if (!log.matches(args.prevLogIndex(), args.prevLogTerm())) { | if (currentTerm > 0) { | raft1 | TestInitialElection3A | Raft.appendEntries
+          raft/Leader.java | sendSnapshot(peer); // we have discarded entries that this peer needs (§7) | idleTicks[peer] = 0; | raft1 | TestScriptInstalledSnapshot3D | Leader.send
+          rsm/Rsm.java | stateMachine.restore(snapshot); | opsSinceSnapshot = 0; | rsm1 | TestScriptSkippedIndex4C | Rsm.restore
+          """)
+  @Sampled(oneIn = 3)
+  void citesTheFaultyMethodThoughTheCheckFailsElsewhere(
+      String file, String correct, String wrong, String lab, String test, String place) {
+    assertThat(suspectMethods(new Patch(file, correct, wrong), lab, test).stream().limit(3))
+        .contains(place);
+  }
+
+  /** The methods that the report on a patched reference lists, in its order. */
+  private static List<String> suspectMethods(Patch patch, String lab, String test) {
     PatchedSolution mutant =
-        PatchedSolution.ofReference("failed-call", List.of(new Patch(file, correct, wrong)))
+        PatchedSolution.ofReference("one-line", List.of(patch))
             .with(new Detector(Detector.Symptom.FAILURE, Catalog.lab(lab), test, 1, List.of()));
-    List<String> report =
-        MutantSearch.runFromKnownSeed(mutant).report().orElseThrow().lines().stream()
-            .map(String::strip)
-            .toList();
-    assertThat(report.get(report.indexOf(Report.SUSPECTS_HEADING) + 1))
-        .as("%s", report)
-        .startsWith(place);
+    return MutantSearch.runFromKnownSeed(mutant).report().orElseThrow().lines().stream()
+        .flatMap(line -> SUSPECT.matcher(line).results())
+        .map(it -> it.group(1))
+        .distinct()
+        .toList();
   }
 }

@@ -15,9 +15,12 @@ public enum Act {
   /** Granted or denied a vote. */
   VOTED,
   BECAME_LEADER,
+  STEPPED_DOWN,
   CHANGED_TERM,
   /** Sent an AppendEntries, an InstallSnapshot or another of a leader's requests. */
   SENT,
+  /** The same, over and over. */
+  RESENT,
   /** Accepted or rejected an AppendEntries. */
   ANSWERED_LEADER,
   /** Returned from start() without appending the command. */
@@ -83,6 +86,8 @@ public enum Act {
   DID_NOT_START,
   /** Left a call waiting when start() gave its index to another. */
   DID_NOT_RELEASE,
+  /** Left a call waiting when a snapshot covered its index. */
+  DID_NOT_RELEASE_COVERED,
   DID_NOT_EXECUTE,
   DID_NOT_RESTORE,
   DID_NOT_TAKE_SNAPSHOT,

@@ -37,6 +37,7 @@ public final class SubjectTracker {
   private volatile @Nullable Return lastReturn;
   private volatile Subject subject = Subject.NONE;
   private volatile @Nullable Suspicion suspicion;
+  private volatile Optional<Act> blamedAct = Optional.empty();
   private volatile Optional<Act> act = Optional.empty();
 
   SubjectTracker(LongSupplier clock) {
@@ -86,6 +87,12 @@ public final class SubjectTracker {
     blamed.compareAndSet(Subject.NONE, what);
   }
 
+  /** The same, for a check that also knows what the solution has done, or failed to do. */
+  public void blame(Subject what, Act done) {
+    blame(what);
+    blamedAct = Optional.of(done).filter(it -> it != Act.NONE);
+  }
+
   /** Says what the solution has done, should the check that is in progress fail. */
   public void suspect(Act act) {
     suspicion = new Suspicion(act, Optional.empty(), clock.getAsLong());
@@ -110,7 +117,7 @@ public final class SubjectTracker {
   void onFailure(Optional<Integer> failingServer, @Nullable Harm harm) {
     Optional<Suspicion> recent =
         Optional.ofNullable(suspicion).filter(it -> clock.getAsLong() - it.nanos < MAX_CHECK_NANOS);
-    act = recent.map(Suspicion::act);
+    act = blamedAct.or(() -> recent.map(Suspicion::act));
     Subject known = blamed();
     if (known.equals(Subject.NONE) && failingServer.isEmpty()) {
       known = justReturned().or(() -> hanging(harm)).map(Subject::of).orElse(known);

@@ -181,7 +181,7 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
             .subjects()
             .act()
             .or(() ->
-                Optional.of(Act.SENT)
+                Optional.of(Act.RESENT)
                     .filter(_ -> diagnosis.ranker().failureDemonstrates(Harm.MESSAGES))),
         hasThrown,
         diagnosis.failureNanos());

@@ -26,6 +26,7 @@ import labkit.cluster.environment.CrashPoints.Watch;
 import labkit.cluster.environment.NetworkRecorder;
 import labkit.cluster.environment.OperationRecorder;
 import labkit.cluster.internal.ExtraFaults;
+import labkit.events.Act;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.LogLine;
@@ -455,6 +456,7 @@ public final class Cluster {
 
   /** A server has flooded the network: fails the test and aborts the calls instead of waiting. */
   private void onFlood(String message) {
+    run.events().diagnosis().subjects().suspect(Act.RESENT);
     run.fail(new CheckFailedError(message));
     network.cleanup();
   }

@@ -128,6 +128,11 @@ final class ActTracer {
           latest(points, this::isActor).ifPresent(this::traceOutput);
       case Clue.PeerProduced(List<Point> points) ->
           latest(points, it -> isActor(it.peer())).ifPresent(this::traceOutput);
+      case Clue.Rejected() ->
+          latest(
+                  List.of(Point.REJECTING_HANDLER, Point.ONE_WAY_REJECTION),
+                  it -> isActor(it.peer()) && new Standstill(scene.moments).isRejecting(it.server(), it.peer()))
+              .ifPresent(this::traceOutput);
       case Clue.Wrote(Effect field) -> traceWrite(field);
       case Clue.Skipped(Effect effect) -> traceOmission(effect);
       case Clue.Tested(Effect field) -> traceTest(field);
@@ -135,6 +140,8 @@ final class ActTracer {
       case Clue.Ran(Clue.Contract method, Effect due) ->
           lastStep(method::beginsAt)
               .ifPresent(it -> traceReaction(Reaction.of(recording, it), method.describe(), due));
+      case Clue.WroteAfter(Clue.Contract method) ->
+          lastStep(method::beginsAt).ifPresent(this::traceWritesAfter);
       case Clue.Stored(Point point) ->
           moments(List.of(point), this::isActor).findFirst().ifPresent(this::traceStore);
       case Clue.Blocked() ->
@@ -353,6 +360,13 @@ final class ActTracer {
         .ifPresent(it -> add(facts.ofChange(it, Role.WROTE, calledFrom(it)), it.step));
   }
 
+  private void traceWritesAfter(Step first) {
+    inputs.stream()
+        .filter(it -> it.write().step.number > first.call.last.number)
+        .map(this::describe)
+        .forEachOrdered(leads::add);
+  }
+
   private void traceStore(Moment moment) {
     Reaction.on(recording, moment.thread(), moment.begin())
         .changes()
@@ -392,7 +406,10 @@ final class ActTracer {
         recording.between(begin, scene.end).stream()
             .filter(it -> isActor(it.server) && (begin > 0 || it.nanos >= scene.sinceNanos))
             .toList();
-    if (!addSkip(steps, effect, "")) {
+    // An earlier commit, say, does not excuse the server from the next one.
+    List<Step> sinceLastTime =
+        steps.reversed().stream().takeWhile(it -> !effect.isAt(it.site)).toList().reversed();
+    if (!addSkip(steps, effect, "") && !(effect.isField() && addSkip(sinceLastTime, effect, ""))) {
       List<Site> sites = recording.program().sites.stream().filter(effect::isAt).toList();
       if (!sites.isEmpty() && sites.stream().allMatch(it -> it.count == 0)) {
         Site site = sites.getFirst();

@@ -46,6 +46,9 @@ sealed interface Clue {
   /** What another server last replied to this one, at one of these points. */
   record PeerProduced(List<Point> points) implements Clue {}
 
+  /** Another server's last answer to this one, if it was a rejection. */
+  record Rejected() implements Clue {}
+
   /** The server's last write to a field. */
   record Wrote(Effect field) implements Clue {}
 
@@ -60,6 +63,9 @@ sealed interface Clue {
 
   /** The server's latest call of one of a contract's methods. */
   record Ran(Contract method, Effect due) implements Clue {}
+
+  /** The writes behind the earlier clues that followed such a call, and may have undone it. */
+  record WroteAfter(Contract method) implements Clue {}
 
   /** What the server stored first after its latest input at this point. */
   record Stored(Point point) implements Clue {}
@@ -110,7 +116,7 @@ sealed interface Clue {
       this.name = Pattern.compile(name, Pattern.CASE_INSENSITIVE);
     }
 
-    private boolean isField() {
+    boolean isField() {
       return compareTo(MATCH_INDEX) <= 0;
     }
 
@@ -220,9 +226,11 @@ sealed interface Clue {
       case TIMED_OUT -> List.of(produced(VOTE_REQUEST), handled(Effect.ANY, APPEND_HANDLER));
       case VOTED -> List.of(blamed(VOTE_HANDLER, ONE_WAY_REPLY));
       case BECAME_LEADER -> List.of(new Wrote(Effect.LEADERSHIP), blamed(RAFT_REQUEST));
-      case CHANGED_TERM -> List.of(new Wrote(Effect.TERM), blamed());
+      case STEPPED_DOWN -> List.of(new Wrote(Effect.ROLE));
+ case CHANGED_TERM -> List.of(new Wrote(Effect.TERM), blamed());
       case SENT -> List.of(blamed(RAFT_REQUEST, VOTE_REQUEST));
-      case ANSWERED_LEADER -> List.of(blamed(REJECTING_HANDLER, ONE_WAY_REJECTION));
+      case RESENT -> List.of(blamed(RAFT_REQUEST, VOTE_REQUEST), new Rejected());
+ case ANSWERED_LEADER -> List.of(blamed(REJECTING_HANDLER, ONE_WAY_REJECTION));
       case REJECTED_COMMAND -> List.of(new Ran(Contract.RAFT_COMMAND, Effect.LOG));
       case CHANGED_LOG ->
           List.of(new Wrote(Effect.LOG), handled(Effect.LOG, ENTRIES_HANDLER), blamed());
@@ -286,7 +294,7 @@ sealed interface Clue {
       case ANSWERED_AFTER_RECOVERY ->
           List.of(
               blamed(SERVICE_HANDLER),
-              new Ran(Contract.SERVICE_RESTORE, Effect.ANY),
+              new WroteAfter(Contract.SERVICE_RESTORE), new Ran(Contract.SERVICE_RESTORE, Effect.ANY),
               handled(Effect.RESTORE, SNAPSHOT),
               new Ran(Contract.RSM_RESTART, Effect.RESTORE),
               new Ran(Contract.SERVICE_SNAPSHOT, Effect.ANY));
@@ -302,7 +310,8 @@ sealed interface Clue {
               new ReaderEnded());
       case DID_NOT_START -> List.of(new TookOver(Effect.START));
       case DID_NOT_RELEASE -> List.of(new Stored(START));
-      case DID_NOT_EXECUTE -> List.of(handled(Effect.DO_OP, ENTRY, SNAPSHOT), new ReaderEnded());
+      case DID_NOT_RELEASE_COVERED -> List.of(handled(Effect.ANY, SNAPSHOT), new ReaderEnded());
+ case DID_NOT_EXECUTE -> List.of(handled(Effect.DO_OP, ENTRY, SNAPSHOT), new ReaderEnded());
       case DID_NOT_RESTORE -> List.of(handled(Effect.RESTORE, SNAPSHOT));
       case DID_NOT_TAKE_SNAPSHOT ->
           List.of(new Ran(Contract.RAFT_SNAPSHOT, Effect.SAVE), handled(Effect.SNAPSHOT, ENTRY));

@@ -61,11 +61,15 @@ record Reaction(List<Step> steps, int receiver) {
         first.thread);
   }
 
-  /** The turn of the first other thread that has taken something which these steps had stored. */
+  /**
+   * The turn of the first other thread that has taken an object which these steps had stored. A
+   * thread that only sees a flag or a count change is going about its own business.
+   */
   Optional<Reaction> takeOver(Recording recording) {
     return laterSteps(recording)
         .filter(step ->
             step.values().stream()
+                .filter(it -> !Previews.isScalar(it.preview))
                 .flatMap(it -> Stream.ofNullable(it.from))
                 .anyMatch(it -> it.isStored && contains(it.step)))
         .findFirst()

@@ -67,10 +67,12 @@ record Standstill(List<Moment> moments) {
       return rejection(follower, leader);
     }
     // The kit may be unable to tell which requests carry entries.
-    boolean hasOnlyHeartbeats =
-        withPeer(Point.APPEND_HANDLER, leader).anyMatch(it -> it.server() == follower)
+    boolean hasSentNoEntries =
+        Stream.of(Point.APPEND_HANDLER, Point.INSTALL_HANDLER)
+                .flatMap(it -> withPeer(it, leader))
+                .anyMatch(it -> it.server() == follower)
             && withPeer(Point.ENTRIES_HANDLER, leader).findAny().isEmpty();
-    return hasOnlyHeartbeats ? List.of(new Turn(Act.DID_NOT_ADVANCE, leader, follower)) : List.of();
+    return hasSentNoEntries ? List.of(new Turn(Act.DID_NOT_ADVANCE, leader, follower)) : List.of();
   }
 
   /** Either may be at fault: the follower for its answer, or the leader for what it sends next. */
@@ -91,7 +93,7 @@ record Standstill(List<Moment> moments) {
   }
 
   /** Whether its last answer to the leader was a rejection. */
-  private boolean isRejecting(int follower, int leader) {
+  boolean isRejecting(int follower, int leader) {
     Optional<Long> rejected =
         Stream.of(Point.REJECTING_HANDLER, Point.ONE_WAY_REJECTION)
             .flatMap(it -> lastTime(it, follower, leader).stream())

@@ -149,7 +149,12 @@ final class Suspects {
     boolean isConsequence =
         question.blamed().isPresent() && question.violation().filter(Violation::isSure).isPresent();
     List<Lead> leads = new ArrayList<>(isConsequence ? headline() : List.of());
-    leads.addAll(tracer(List.of(step.server)).add(thrower, step).leads());
+    ActTracer tracer = tracer(List.of(step.server)).add(thrower, step);
+    question.act().ifPresent(tracer::trace);
+    if (Clue.Effect.DO_OP.isAt(step.site)) { // the test's service has found its own state wrong
+      tracer.trace(Act.ANSWERED_AFTER_RECOVERY);
+    }
+    leads.addAll(leadsOf(tracer));
     leads.addAll(isConsequence ? List.of() : headline());
     return leads;
   }

@@ -64,6 +64,14 @@ class StandstillTest {
   }
 
   @Test
+  void blamesALeaderThatSendsOnlySnapshots() {
+    add(0, NO_PEER, Point.ACCEPTANCE);
+    add(1, 0, Point.RAFT_HANDLER, Point.INSTALL_HANDLER);
+
+    assertThat(turns()).containsExactly(new Turn(Act.DID_NOT_ADVANCE, 0, 1));
+  }
+
+  @Test
   void findsARejectionThatTravelsAsARequest() {
     add(0, NO_PEER, Point.ACCEPTANCE);
     answer(1, Point.ENTRIES_HANDLER);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import labkit.Requirement;
 import labkit.cluster.requirements.Deadlines.Complaint;
+import labkit.events.Act;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Request;
@@ -57,7 +58,7 @@ final class CallChecks {
           condition,
           Subject.of(
               new Subject.Call(
-                  receiver, Subject.Call.methodIn(text), event.operation(), sinceNanos)));
+                  receiver, Subject.Call.methodIn(text), event.operation(), sinceNanos)), Act.NONE);
     }
   }
 

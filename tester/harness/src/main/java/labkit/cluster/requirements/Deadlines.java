@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import labkit.Requirement;
+import labkit.events.Act;
 import labkit.events.Subject;
 
 /**
@@ -27,11 +28,7 @@ final class Deadlines {
    *
    * @param condition in the present perfect, such as "S0 has been the leader"
    */
-  record Complaint(String problem, String condition, Subject subject) {
-    Complaint(String problem, String condition) {
-      this(problem, condition, Subject.NONE);
-    }
-  }
+  record Complaint(String problem, String condition, Subject subject, Act act) {}
 
   private record Debt(Requirement requirement, List<?> identity) {}
 
@@ -86,7 +83,7 @@ final class Deadlines {
       Complaint words = complaint.get();
       findings.fail(
           requirement,
-          words.subject,
+          words.subject, words.act,
           "at %s, %s, although %s since %s; the deadline is %s"
               .formatted(
                   shortSeconds(nowNanos),

@@ -1,13 +1,19 @@
 package labkit.cluster.requirements;
 
 import labkit.Requirement;
+import labkit.events.Act;
 import labkit.events.Subject;
 
 /** Receives what the checks find. */
 public interface Findings {
 
-  /** Fails the test. The subject is what the failure is about, or {@link Subject#NONE}. */
-  void fail(Requirement requirement, Subject subject, String message);
+  /**
+   * Fails the test.
+   *
+   * @param subject what the failure is about, or {@link Subject#NONE}
+   * @param act where the suspect lines start, or {@link Act#NONE} if it is the subject's call
+   */
+  void fail(Requirement requirement, Subject subject, Act act, String message);
 
   /** Reports a violation that no client could observe. */
   void note(Requirement requirement, String message);

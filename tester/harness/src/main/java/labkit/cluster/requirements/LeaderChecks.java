@@ -5,8 +5,10 @@ import static labkit.events.LogLine.shortSeconds;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import labkit.Requirement;
+import labkit.events.Act;
 import labkit.events.Subject;
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +133,7 @@ final class LeaderChecks {
     String silence =
         "; it had sent %s nothing for %s".formatted(neglected, shortSeconds(silenceNanos));
     if (silenceNanos > LONG_SILENCE_NANOS) {
-      findings.fail(Requirement.STABLE_LEADER, Subject.NONE, message + silence);
+      findings.fail(Requirement.STABLE_LEADER, about(ending.leader.id, neglected.id), Act.DID_NOT_SEND, message + silence);
     } else {
       findings.note(
           Requirement.STABLE_LEADER,
@@ -142,7 +144,11 @@ final class LeaderChecks {
     }
   }
 
-  private Server longestNeglected(Reign current) {
+  private static Subject about(Integer... servers) {
+ return new Subject(List.of(servers), List.of());
+}
+
+ private Server longestNeglected(Reign current) {
     Server found = current.leader;
     for (Server server : group.majority()) {
       if (server.id != current.leader.id
@@ -184,9 +190,7 @@ final class LeaderChecks {
         && group.highestTerm() == ended.term
         && nanos - sinceNanos > SECOND_NANOS) {
       findings.fail(
-          Requirement.STABLE_LEADER,
-          Subject.NONE,
-          "%s stopped leading term %d at %s, although %s since %s"
+          Requirement.STABLE_LEADER, about(ended.leader.id), Act.STEPPED_DOWN, "%s stopped leading term %d at %s, although %s since %s"
               .formatted(
                   ended.leader,
                   ended.term,
@@ -315,7 +319,7 @@ final class LeaderChecks {
                 + " an idle leader should send about ten heartbeats per second")
             .formatted(leader, current.term, to, contact.count, shortSeconds(nanos));
     if (contact.count > MAX_HEARTBEATS && group.majority().contains(follower)) {
-      findings.fail(Requirement.IDLE_RPCS, Subject.NONE, message);
+      findings.fail(Requirement.IDLE_RPCS, about(leader.id, to), Act.RESENT, message);
     } else {
       findings.note(Requirement.IDLE_RPCS, message);
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import labkit.Requirement;
 import labkit.cluster.requirements.Deadlines.Complaint;
+import labkit.events.Act;
 import labkit.events.Caller;
 import labkit.events.Subject;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,7 @@ final class LogChecks {
           Requirement.SNAPSHOT_TRIMS,
           Subject.of(
               new Subject.Call(
-                  Caller.server(server.id), "snapshot", Subject.Call.NO_OPERATION, takenNanos)),
+                  Caller.server(server.id), "snapshot", Subject.Call.NO_OPERATION, takenNanos)), Act.NONE,
           "%s's service called snapshot(%d) at %s, but by %s its Raft had persisted no new snapshot"
               .formatted(
                   server, server.snapshotIndex, shortSeconds(takenNanos), shortSeconds(nanos)));
@@ -91,7 +92,7 @@ final class LogChecks {
           Requirement.ELECTION,
           List.of(period, (group.highestTerm() - firstTerm) / ELECTIONS_PER_DEADLINE),
           group.calmSinceNanos(),
-          () -> new Complaint("there is still no leader", group.describeCalm()));
+          () -> new Complaint("there is still no leader", group.describeCalm(), Subject.NONE, Act.DID_NOT_ELECT));
       return;
     }
     int accepted = leader.acceptedInTerm();
@@ -134,7 +135,7 @@ final class LogChecks {
             group.lastDisturbedNanos(server),
             () ->
                 new Complaint(
-                    "start() on %s has not returned".formatted(server), "it has been running"));
+                    "start() on %s has not returned".formatted(server), "it has been running", Subject.NONE, Act.NONE));
       }
     }
   }
@@ -170,7 +171,6 @@ final class LogChecks {
                         leader.lastCommand < goal ? "accepted a command at" : "applied",
                         goal,
                         server.id == leader.id ? "it" : server,
-                        server.applied == 0 ? "nothing" : "nothing beyond index " + server.applied),
-                group.describeCalm()));
+                        server.applied == 0 ? "nothing" : "nothing beyond index " + server.applied), group.describeCalm(), Subject.NONE, Act.DID_NOT_AGREE));
   }
 }

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import labkit.Requirement;
+import labkit.events.Act;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
@@ -168,8 +169,7 @@ public final class RequirementMonitor {
       newestConfig = Math.max(newestConfig, found);
       if (found < known) {
         findings.fail(
-            Requirement.CONFIG_ADVANCES,
-            Subject.NONE,
+            Requirement.CONFIG_ADVANCES, Subject.NONE, Act.NONE,
             ("%s's query() returned configuration %d, but an earlier one had returned %d;"
                     + " a controller must never replace a newer configuration")
                 .formatted(Caller.client(client), found, known));

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import labkit.Requirement;
+import labkit.events.Act;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
@@ -93,7 +94,7 @@ class RequirementMonitorTest {
     }
 
     @Override
-    public void fail(Requirement requirement, Subject subject, String message) {
+    public void fail(Requirement requirement, Subject subject, Act act, String message) {
       findings.add(requirement + " fails: " + message);
     }
 
