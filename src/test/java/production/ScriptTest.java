@@ -51,17 +51,14 @@ import raft.RaftState;
 })
 class ScriptTest {
 
-  private static final int NO_SNAPSHOTS = -1;
-
   /** Runs the script that the user named, or else the current scenario. */
   void TestScript() throws InterruptedException {
     ScriptPlay play = ScriptPlay.current();
     Script script = play.script();
     int voters = script.setting(Voters.class).map(Voters::count).orElse(script.servers());
     Expect.expect(voters <= script.servers(), "%s has more voters than servers", script.name());
-    int maxRaftState =
-        script.setting(MaxRaftState.class).map(MaxRaftState::bytes).orElse(NO_SNAPSHOTS);
-    DirectCalls calls = new DirectCalls(script.name(), script.servers(), voters, maxRaftState);
+    DirectCalls calls =
+        new DirectCalls(script.name(), script.servers(), voters, play.maxRaftState());
     NetworkActions network = new NetworkActions(calls.cluster);
     ServerActions servers = new ServerActions(new Group(calls), network);
     play.run(

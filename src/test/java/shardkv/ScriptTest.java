@@ -68,9 +68,7 @@ class ScriptTest extends AbstractShardTest {
   /** Runs the script that the user named, or else the current test's script. */
   void TestScript() throws InterruptedException {
     ScriptPlay play = ScriptPlay.current();
-    int maxRaftState =
-        play.script().setting(MaxRaftState.class).map(MaxRaftState::bytes).orElse(NO_SNAPSHOTS);
-    ShardCluster cluster = open(Net.RELIABLE, maxRaftState, play.script().name());
+    ShardCluster cluster = open(Net.RELIABLE, play.maxRaftState(), play.script().name());
     List<Integer> groups =
         ShardSteps.groups(1, play.script().setting(Groups.class).map(Groups::count).orElse(1));
     groups.forEach(cluster::startGroup);

@@ -15,7 +15,6 @@ import labkit.script.Action.ChangeMaxRaftState;
 import labkit.script.Action.Connect;
 import labkit.script.Action.ExpectFinished;
 import labkit.script.Action.ExpectRecovery;
-import labkit.script.Action.MaxRaftState;
 import labkit.script.Action.OfClients;
 import labkit.script.Action.OfExploration;
 import labkit.script.Action.OfReplicatedStore;
@@ -32,16 +31,12 @@ import labkit.script.Action.OfServers;
 })
 public abstract class KvScriptPlayer {
 
-  private static final int NO_SNAPSHOTS = -1;
-
   /** Runs the script that the user named, or else the current test's script. */
   protected final void play(KvService.Factory server, KvClerk.Factory clerk)
       throws InterruptedException {
     ScriptPlay play = ScriptPlay.current();
-    int maxRaftState =
-        play.script().setting(MaxRaftState.class).map(MaxRaftState::bytes).orElse(NO_SNAPSHOTS);
     KvCluster kv =
-        new KvCluster(server, clerk, play.script().servers(), Net.RELIABLE, maxRaftState);
+        new KvCluster(server, clerk, play.script().servers(), Net.RELIABLE, play.maxRaftState());
     kv.begin(play.script().name());
     NetworkActions network = new NetworkActions(kv.cluster());
     ServerActions servers = new ServerActions(kv, network);

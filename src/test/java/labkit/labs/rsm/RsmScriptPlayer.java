@@ -44,7 +44,6 @@ import rsm.SubmitResult.Done;
 public abstract class RsmScriptPlayer {
 
   private static final Optional<String> DONE = Optional.empty();
-  private static final int NO_SNAPSHOTS = -1;
 
   /** An operation that the script has submitted, and its number in the ledger. */
   private record Named(int server, String command, int number) {}
@@ -54,10 +53,8 @@ public abstract class RsmScriptPlayer {
   /** Runs the script that the user named, or else the current test's script. */
   protected final void play(RsmPeer.Factory rsm) throws InterruptedException {
     ScriptPlay play = ScriptPlay.current();
-    int maxRaftState =
-        play.script().setting(MaxRaftState.class).map(MaxRaftState::bytes).orElse(NO_SNAPSHOTS);
     LedgerCluster ledgers =
-        new LedgerCluster(rsm, play.script().servers(), maxRaftState, play.script().name());
+        new LedgerCluster(rsm, play.script().servers(), play.maxRaftState(), play.script().name());
     NetworkActions network = new NetworkActions(ledgers.cluster());
     ServerActions servers = new ServerActions(ledgers, network);
     if (play.script().has(ExpectRecovery.class)) {

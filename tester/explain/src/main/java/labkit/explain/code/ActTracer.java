@@ -131,7 +131,9 @@ final class ActTracer {
       case Clue.Rejected() ->
           latest(
                   List.of(Point.REJECTING_HANDLER, Point.ONE_WAY_REJECTION),
-                  it -> isActor(it.peer()) && new Standstill(scene.moments).isRejecting(it.server(), it.peer()))
+                  it ->
+                      isActor(it.peer())
+                          && new Standstill(scene.moments).isRejecting(it.server(), it.peer()))
               .ifPresent(this::traceOutput);
       case Clue.Wrote(Effect field) -> traceWrite(field);
       case Clue.Skipped(Effect effect) -> traceOmission(effect);

@@ -227,10 +227,10 @@ sealed interface Clue {
       case VOTED -> List.of(blamed(VOTE_HANDLER, ONE_WAY_REPLY));
       case BECAME_LEADER -> List.of(new Wrote(Effect.LEADERSHIP), blamed(RAFT_REQUEST));
       case STEPPED_DOWN -> List.of(new Wrote(Effect.ROLE));
- case CHANGED_TERM -> List.of(new Wrote(Effect.TERM), blamed());
+      case CHANGED_TERM -> List.of(new Wrote(Effect.TERM), blamed());
       case SENT -> List.of(blamed(RAFT_REQUEST, VOTE_REQUEST));
       case RESENT -> List.of(blamed(RAFT_REQUEST, VOTE_REQUEST), new Rejected());
- case ANSWERED_LEADER -> List.of(blamed(REJECTING_HANDLER, ONE_WAY_REJECTION));
+      case ANSWERED_LEADER -> List.of(blamed(REJECTING_HANDLER, ONE_WAY_REJECTION));
       case REJECTED_COMMAND -> List.of(new Ran(Contract.RAFT_COMMAND, Effect.LOG));
       case CHANGED_LOG ->
           List.of(new Wrote(Effect.LOG), handled(Effect.LOG, ENTRIES_HANDLER), blamed());
@@ -294,7 +294,8 @@ sealed interface Clue {
       case ANSWERED_AFTER_RECOVERY ->
           List.of(
               blamed(SERVICE_HANDLER),
-              new WroteAfter(Contract.SERVICE_RESTORE), new Ran(Contract.SERVICE_RESTORE, Effect.ANY),
+              new WroteAfter(Contract.SERVICE_RESTORE),
+              new Ran(Contract.SERVICE_RESTORE, Effect.ANY),
               handled(Effect.RESTORE, SNAPSHOT),
               new Ran(Contract.RSM_RESTART, Effect.RESTORE),
               new Ran(Contract.SERVICE_SNAPSHOT, Effect.ANY));
@@ -311,7 +312,7 @@ sealed interface Clue {
       case DID_NOT_START -> List.of(new TookOver(Effect.START));
       case DID_NOT_RELEASE -> List.of(new Stored(START));
       case DID_NOT_RELEASE_COVERED -> List.of(handled(Effect.ANY, SNAPSHOT), new ReaderEnded());
- case DID_NOT_EXECUTE -> List.of(handled(Effect.DO_OP, ENTRY, SNAPSHOT), new ReaderEnded());
+      case DID_NOT_EXECUTE -> List.of(handled(Effect.DO_OP, ENTRY, SNAPSHOT), new ReaderEnded());
       case DID_NOT_RESTORE -> List.of(handled(Effect.RESTORE, SNAPSHOT));
       case DID_NOT_TAKE_SNAPSHOT ->
           List.of(new Ran(Contract.RAFT_SNAPSHOT, Effect.SAVE), handled(Effect.SNAPSHOT, ENTRY));

@@ -18,6 +18,9 @@ import labkit.events.Request;
  * solution, so this goes by elimination: the attempt carried the same request, reached the entry's
  * leader before the entry was sent, and got no result before that index was applied. Equal requests
  * that wait at one leader together may stay ambiguous.
+ *
+ * <p>This needs the whole run. The hints have to keep up with a run as it happens, so their {@code
+ * Operations} only estimates.
  */
 final class AttemptMatcher {
 

@@ -123,8 +123,10 @@
 </#list>
 </@firstFew>
 <#if bugs?size gt maxBugs><p class="faint">For the other ${bugs?size - maxBugs}, see the students' feedback pages and tests.csv.</p></#if>
+<#elseif summary.tested == 0>
+<p>No submission has test results yet.</p>
 <#else>
-<p>No runs failed<#if unimplemented?has_content>, except for parts that are not implemented</#if>.</p>
+<p>No runs <#if summary.graded lt summary.submissions>have failed so far<#else>failed</#if><#if unimplemented?has_content>, except for parts that are not implemented</#if>.</p>
 </#if>
 </div>
 

@@ -313,6 +313,16 @@ class PageOrderTest {
   }
 
   @Test
+  void reportClaimsThatNoRunFailedOnlyOnceEveryoneIsGraded() throws IOException {
+    SubmissionResult untested =
+        result("bob", List.of()).withoutGrade(Status.INCOMPLETE, "interrupted", Audit.NOT_RUN);
+
+    assertThat(report(untested)).contains("No submission has test results yet.");
+    assertThat(report(withScore("ada", 10), untested)).contains("No runs have failed so far.");
+    assertThat(report(withScore("ada", 10))).contains("No runs failed.");
+  }
+
+  @Test
   void reportFoldsALongListOfSubmissionsWithoutDroppingAny() throws IOException {
     String page =
         report(

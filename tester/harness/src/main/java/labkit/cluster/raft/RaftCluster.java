@@ -179,7 +179,8 @@ public final class RaftCluster extends RaftServers implements AttackTarget, Scen
   public int checkTerms() {
     NavigableMap<Integer, List<Integer>> byTerm = connectedByTerm(_ -> true);
     if (byTerm.size() > 1) {
-      subjects().suspect(Act.DID_NOT_ADOPT_TERM, servers().id(byTerm.firstEntry().getValue().getFirst()));
+      subjects()
+          .suspect(Act.DID_NOT_ADOPT_TERM, servers().id(byTerm.firstEntry().getValue().getFirst()));
       throw CheckFailedError.fatal("servers disagree on term: %s (term=servers)", byTerm);
     }
     subjects().suspect(Act.CAMPAIGNED); // in case the test rejects the term
@@ -196,7 +197,8 @@ public final class RaftCluster extends RaftServers implements AttackTarget, Scen
         .filter(state -> state.isLeader() && state.term() == leading.term())
         .isPresent()) {
       subjects().suspect(Act.REJECTED_COMMAND, servers().id(leading.server()));
-      throw CheckFailedError.fatal("server %d rejected a command, although it is still the leader of term %d",
+      throw CheckFailedError.fatal(
+          "server %d rejected a command, although it is still the leader of term %d",
           leading.server(), leading.term());
     }
   }

@@ -58,7 +58,8 @@ final class CallChecks {
           condition,
           Subject.of(
               new Subject.Call(
-                  receiver, Subject.Call.methodIn(text), event.operation(), sinceNanos)), Act.NONE);
+                  receiver, Subject.Call.methodIn(text), event.operation(), sinceNanos)),
+          Act.NONE);
     }
   }
 

@@ -83,7 +83,8 @@ final class Deadlines {
       Complaint words = complaint.get();
       findings.fail(
           requirement,
-          words.subject, words.act,
+          words.subject,
+          words.act,
           "at %s, %s, although %s since %s; the deadline is %s"
               .formatted(
                   shortSeconds(nowNanos),

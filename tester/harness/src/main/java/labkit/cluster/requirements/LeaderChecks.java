@@ -133,7 +133,11 @@ final class LeaderChecks {
     String silence =
         "; it had sent %s nothing for %s".formatted(neglected, shortSeconds(silenceNanos));
     if (silenceNanos > LONG_SILENCE_NANOS) {
-      findings.fail(Requirement.STABLE_LEADER, about(ending.leader.id, neglected.id), Act.DID_NOT_SEND, message + silence);
+      findings.fail(
+          Requirement.STABLE_LEADER,
+          about(ending.leader.id, neglected.id),
+          Act.DID_NOT_SEND,
+          message + silence);
     } else {
       findings.note(
           Requirement.STABLE_LEADER,
@@ -145,10 +149,10 @@ final class LeaderChecks {
   }
 
   private static Subject about(Integer... servers) {
- return new Subject(List.of(servers), List.of());
-}
+    return new Subject(List.of(servers), List.of());
+  }
 
- private Server longestNeglected(Reign current) {
+  private Server longestNeglected(Reign current) {
     Server found = current.leader;
     for (Server server : group.majority()) {
       if (server.id != current.leader.id
@@ -190,7 +194,10 @@ final class LeaderChecks {
         && group.highestTerm() == ended.term
         && nanos - sinceNanos > SECOND_NANOS) {
       findings.fail(
-          Requirement.STABLE_LEADER, about(ended.leader.id), Act.STEPPED_DOWN, "%s stopped leading term %d at %s, although %s since %s"
+          Requirement.STABLE_LEADER,
+          about(ended.leader.id),
+          Act.STEPPED_DOWN,
+          "%s stopped leading term %d at %s, although %s since %s"
               .formatted(
                   ended.leader,
                   ended.term,

@@ -72,7 +72,8 @@ final class LogChecks {
           Requirement.SNAPSHOT_TRIMS,
           Subject.of(
               new Subject.Call(
-                  Caller.server(server.id), "snapshot", Subject.Call.NO_OPERATION, takenNanos)), Act.NONE,
+                  Caller.server(server.id), "snapshot", Subject.Call.NO_OPERATION, takenNanos)),
+          Act.NONE,
           "%s's service called snapshot(%d) at %s, but by %s its Raft had persisted no new snapshot"
               .formatted(
                   server, server.snapshotIndex, shortSeconds(takenNanos), shortSeconds(nanos)));
@@ -92,7 +93,12 @@ final class LogChecks {
           Requirement.ELECTION,
           List.of(period, (group.highestTerm() - firstTerm) / ELECTIONS_PER_DEADLINE),
           group.calmSinceNanos(),
-          () -> new Complaint("there is still no leader", group.describeCalm(), Subject.NONE, Act.DID_NOT_ELECT));
+          () ->
+              new Complaint(
+                  "there is still no leader",
+                  group.describeCalm(),
+                  Subject.NONE,
+                  Act.DID_NOT_ELECT));
       return;
     }
     int accepted = leader.acceptedInTerm();
@@ -135,7 +141,10 @@ final class LogChecks {
             group.lastDisturbedNanos(server),
             () ->
                 new Complaint(
-                    "start() on %s has not returned".formatted(server), "it has been running", Subject.NONE, Act.NONE));
+                    "start() on %s has not returned".formatted(server),
+                    "it has been running",
+                    Subject.NONE,
+                    Act.NONE));
       }
     }
   }
@@ -171,6 +180,9 @@ final class LogChecks {
                         leader.lastCommand < goal ? "accepted a command at" : "applied",
                         goal,
                         server.id == leader.id ? "it" : server,
-                        server.applied == 0 ? "nothing" : "nothing beyond index " + server.applied), group.describeCalm(), Subject.NONE, Act.DID_NOT_AGREE));
+                        server.applied == 0 ? "nothing" : "nothing beyond index " + server.applied),
+                group.describeCalm(),
+                Subject.NONE,
+                Act.DID_NOT_AGREE));
   }
 }

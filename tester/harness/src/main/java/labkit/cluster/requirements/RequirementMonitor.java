@@ -169,7 +169,9 @@ public final class RequirementMonitor {
       newestConfig = Math.max(newestConfig, found);
       if (found < known) {
         findings.fail(
-            Requirement.CONFIG_ADVANCES, Subject.NONE, Act.NONE,
+            Requirement.CONFIG_ADVANCES,
+            Subject.NONE,
+            Act.NONE,
             ("%s's query() returned configuration %d, but an earlier one had returned %d;"
                     + " a controller must never replace a newer configuration")
                 .formatted(Caller.client(client), found, known));
