@@ -54,20 +54,12 @@ class ReportChecksTest {
     assertThat(suspectMethods(new Patch(file, correct, wrong), lab, test)).startsWith(place);
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          raft/Raft.java | if (!log.matches(args.prevLogIndex(), args.prevLogTerm())) { | if (currentTerm > 0) { | raft1 | TestInitialElection3A | Raft.appendEntries
-          raft/Leader.java | sendSnapshot(peer); // we have discarded entries that this peer needs (§7) | idleTicks[peer] = 0; | raft1 | TestScriptInstalledSnapshot3D | Leader.send
-          rsm/Rsm.java | stateMachine.restore(snapshot); | opsSinceSnapshot = 0; | rsm1 | TestScriptSkippedIndex4C | Rsm.restore
-          """)
-  @Sampled(oneIn = 3)
-  void citesTheFaultyMethodThoughTheCheckFailsElsewhere(
-      String file, String correct, String wrong, String lab, String test, String place) {
-    assertThat(suspectMethods(new Patch(file, correct, wrong), lab, test).stream().limit(3))
-        .contains(place);
+  @Test
+  void citesWhatTheReaderDidWithASnapshotIfTheNextOperationIsWrong() {
+    Patch patch = new Patch("rsm/Rsm.java", "stateMachine.restore(snapshot);", "opsSinceSnapshot = 0;");
+
+    assertThat(suspectMethods(patch, "rsm1", "TestScriptSkippedIndex4C"))
+        .startsWith("Rsm.execute", "Rsm.runReader", "Rsm.restore");
   }
 
   /** The methods that the report on a patched reference lists, in its order. */

@@ -30,7 +30,7 @@ class CatalogTest {
 
     assertThat(Files.readString(Path.of("docs/contributors/mutants.md")).replaceAll("\\s+", " "))
         .contains(
-            "names the cause for %d of the %d labelled mutants".formatted(named, mutants.size()));
+            "names the cause for %d of the %d labeled mutants".formatted(named, mutants.size()));
   }
 
   // A mutant's patches must also apply to a solution that lacks the later parts.

@@ -97,6 +97,8 @@ class PlantedLiesTest {
   private static final List<Sighting> CALLS =
       List.of(
           sighting(500, 1, new Event.Called(0, 1, "put", Request.Simple.OTHER)),
+          sighting(600, 2, new Event.SnapshotApplied(0, 5)),
+          sighting(1200, 2, new Event.Applied(0, 6, "w")),
           sighting(1500, 1, new Event.Returned(1, Event.Answer.DONE, "OK")),
           sighting(1600, 1, new Event.Called(0, 2, "put", Request.Simple.OTHER)),
           sighting(1700, 2, new Event.Called(1, 3, "put", Request.Simple.OTHER)),
@@ -201,6 +203,13 @@ class PlantedLiesTest {
       case UNWOKEN, LOCKED, STALLED -> new Lie(on(22, role, ""), on(20, role, ""));
       case HOLDS_LOCK -> new Lie(lead(role, 1, 3), lead(role, 2, 3), on(22, Lead.Role.LOCKED, ""));
     };
+  }
+
+  @Test
+  void roleWitnessRefutesAReactionToAMessageOnceTheNextHasArrived() {
+    String fact = ": for the snapshot through index 5, it got this far";
+    assertThat(roles(lead(Lead.Role.HANDLED, 2, 1, fact))).containsExactly(Verdict.UPHELD);
+    assertThat(roles(lead(Lead.Role.HANDLED, 2, 2, fact))).containsExactly(Verdict.FALSE);
   }
 
   @Test

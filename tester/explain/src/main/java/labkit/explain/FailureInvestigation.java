@@ -1,6 +1,7 @@
 package labkit.explain;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.Adaptations;
@@ -25,6 +26,7 @@ import labkit.explain.code.Lead;
 import labkit.explain.code.Walkthrough;
 import labkit.explain.code.WriteAudit;
 import labkit.index.Call;
+import labkit.report.Screen;
 import labkit.simulator.Inspection;
 import labkit.timeline.CodeTrace;
 import labkit.timeline.Timeline;
@@ -57,6 +59,12 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
 
   private static final int MIN_SOURCE_LENGTH = 37;
 
+  /** The test's name, the replay command, the timeline's path and the three verdicts. */
+  private static final int ROWS_AROUND_FAILURE = 6;
+
+  /** These lines matter more than the length of the report. */
+  private static final int MIN_LEADS = 4;
+
   private static final String NO_LINES =
       "no line of your code has a known role in this failure, so start from the timeline's Code view";
 
@@ -88,7 +96,7 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
         Investigation.answer(
             question, usersClasses(), cpuLimit, () -> reruns.repeatWithMonitorsOnly(log));
     boolean showsLines = Adaptations.current().showsSuspectLines();
-    List<Lead> leads = showsLines ? answer.leads() : List.of();
+    List<Lead> leads = showsLines ? fitOnScreen(answer) : List.of();
     log.details().attach(Lead[].class, () -> Optional.of(leads.toArray(Lead[]::new)));
     if (setup.artifacts().timelinePolicy() != WantedFiles.TimelinePolicy.NONE) {
       log.details().attach(CodeTrace.class, () -> answer.trace().apply(leads));
@@ -99,6 +107,29 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
           .or(() -> Optional.of(NO_LINES).filter(_ -> lacksLines))
           .ifPresent(it -> report.addNote("note: " + it));
     }
+    return describe(answer, leads);
+  }
+
+  /** Drops the last supporting lines while the failure's report is longer than a screen. */
+  private List<Lead> fitOnScreen(Investigation.Answer answer) {
+    List<Lead> leads = new ArrayList<>(answer.leads());
+    for (int i = leads.size() - 1; i >= MIN_LEADS && isTooLong(describe(answer, leads)); i--) {
+      if (leads.get(i).isSupporting()) {
+        leads.remove(i);
+      }
+    }
+    return leads;
+  }
+
+  private boolean isTooLong(Report own) {
+    return report
+        .failure()
+        .map(it -> Screen.rows(it.withOwnLines(own).report().onScreen().text()))
+        .filter(rows -> rows + ROWS_AROUND_FAILURE > Screen.ROWS)
+        .isPresent();
+  }
+
+  private static Report describe(Investigation.Answer answer, List<Lead> leads) {
     Report lines = Report.of(Role.PROOF, Report.INDENT, answer.proof());
     if (!leads.isEmpty()) {
       lines = lines.plus(Role.SUSPECTS_HEADING, Report.INDENT, Report.SUSPECTS_HEADING);

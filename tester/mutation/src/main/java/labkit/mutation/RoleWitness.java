@@ -263,15 +263,30 @@ public final class RoleWitness {
       return checkMessage(run, server, peer, earlier);
     }
     String index = Objects.requireNonNullElse(input.group("entry"), input.group("snapshot"));
+    List<Sighting> received =
+        earlier.stream().filter(it -> indexReceived(it, server).isPresent()).toList();
+    List<Sighting> stated =
+        received.stream()
+            .filter(it -> indexReceived(it, server).equals(Optional.of(index)))
+            .toList();
+    if (stated.isEmpty()) {
+      return Verdict.FALSE;
+    }
+    // A thread that has received a later message is done with this one.
+    Sighting last = stated.getLast();
     return Verdict.of(
-        earlier.stream()
-            .anyMatch(sighting ->
-                switch (sighting.event) {
-                  case Event.Applied it -> it.server() == server && index.equals("" + it.index());
-                  case Event.SnapshotApplied it ->
-                      it.server() == server && index.equals("" + it.index());
-                  default -> false;
-                }));
+        last.thread != run.thread()
+            || received.stream()
+                .noneMatch(it ->
+                    it.thread == last.thread && last.nanos < it.nanos && it.nanos < run.nanos()));
+  }
+
+  private static Optional<String> indexReceived(Sighting sighting, int server) {
+    return switch (sighting.event) {
+      case Event.Applied it when it.server() == server -> Optional.of("" + it.index());
+      case Event.SnapshotApplied it when it.server() == server -> Optional.of("" + it.index());
+      default -> Optional.empty();
+    };
   }
 
   /** A thread that has neither sent nor handled an RPC, such as an event loop, may serve any. */

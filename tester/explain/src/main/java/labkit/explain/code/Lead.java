@@ -98,4 +98,12 @@ public record Lead(
   private Lead with(Link other) {
     return new Lead(place, role, fact, execution, Optional.of(other));
   }
+
+  /** Whether it only supports another line, so that a report can do without it. */
+  public boolean isSupporting() {
+    return switch (role) {
+      case ACTED, ALLOWED, WROTE, HANDLED, SKIPPED -> true;
+      default -> false;
+    };
+  }
 }

@@ -27,14 +27,12 @@ record Reaction(List<Step> steps, int receiver) {
   private static List<Step> turnOf(Recording recording, int thread, int begin) {
     List<Step> steps = new ArrayList<>();
     for (Step step : recording.between(begin, begin + MAX_SPAN)) {
-      if (step.thread == thread) {
-        Step first = steps.isEmpty() ? step : steps.getFirst();
+      // The decoder may run a record's constructor before the handler begins.
+      boolean isDecoding = steps.isEmpty() && step.site.method.isConstructor() && step.outermostCall().equals(step.call);
+      if (step.thread == thread && !isDecoding) { Step first = steps.isEmpty() ? step : steps.getFirst();
         boolean isNext =
             !step.outermostCall().equals(first.outermostCall())
-                || (step.site.equals(first.site)
-                    && step.call.equals(first.call)
-                    && !steps.isEmpty()
-                    && step.firstPart().equals(step));
+                || (fetchesInput(step, first) && !steps.isEmpty() && step.firstPart().equals(step));
         if (isNext || (steps.size() > MAX_STEPS_OF_FETCH && restartsLoopAround(step, first))) {
           break;
         }
@@ -42,6 +40,12 @@ record Reaction(List<Step> steps, int receiver) {
       }
     }
     return steps;
+  }
+
+  /** A loop may fetch its first input on another line than the later ones. */
+  private static boolean fetchesInput(Step step, Step first) {
+    return (step.site.equals(first.site) && step.call.equals(first.call))
+        || Clue.Effect.RECEIVE.isAt(step.site);
   }
 
   private static boolean restartsLoopAround(Step step, Step first) {

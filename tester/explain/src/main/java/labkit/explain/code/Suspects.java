@@ -6,7 +6,6 @@ import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import labkit.events.Act;
@@ -32,9 +31,6 @@ final class Suspects {
   private static final int FACT_COLUMNS = 112;
 
   private static final int MAX_LINES_OF_WRONG_WRITE = 3;
-
-  private static final Set<Role> SUPPORTING =
-      Set.of(Role.ACTED, Role.ALLOWED, Role.WROTE, Role.HANDLED, Role.SKIPPED);
 
   private final Recording recording;
   private final Symptom symptom;
@@ -88,7 +84,7 @@ final class Suspects {
     List<Lead> kept = new ArrayList<>();
     int rows = 0;
     for (Lead lead : all) {
-      boolean isOptional = SUPPORTING.contains(lead.role());
+      boolean isOptional = lead.isSupporting();
       if (isOptional && kept.stream().anyMatch(it -> isSameLine(it, lead))) {
         continue;
       }

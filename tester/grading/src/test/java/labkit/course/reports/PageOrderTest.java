@@ -319,7 +319,7 @@ class PageOrderTest {
 
     assertThat(report(untested)).contains("No submission has test results yet.");
     assertThat(report(withScore("ada", 10), untested)).contains("No runs have failed so far.");
-    assertThat(report(withScore("ada", 10))).contains("No runs failed.");
+    assertThat(report(withScore("ada", 10), withScore("bob", 10))).contains("No runs failed.");
   }
 
   @Test
