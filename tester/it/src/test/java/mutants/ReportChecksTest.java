@@ -56,7 +56,8 @@ class ReportChecksTest {
 
   @Test
   void citesWhatTheReaderDidWithASnapshotIfTheNextOperationIsWrong() {
-    Patch patch = new Patch("rsm/Rsm.java", "stateMachine.restore(snapshot);", "opsSinceSnapshot = 0;");
+    Patch patch =
+        new Patch("rsm/Rsm.java", "stateMachine.restore(snapshot);", "opsSinceSnapshot = 0;");
 
     assertThat(suspectMethods(patch, "rsm1", "TestScriptSkippedIndex4C"))
         .startsWith("Rsm.execute", "Rsm.runReader", "Rsm.restore");

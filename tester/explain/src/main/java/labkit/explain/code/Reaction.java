@@ -28,8 +28,12 @@ record Reaction(List<Step> steps, int receiver) {
     List<Step> steps = new ArrayList<>();
     for (Step step : recording.between(begin, begin + MAX_SPAN)) {
       // The decoder may run a record's constructor before the handler begins.
-      boolean isDecoding = steps.isEmpty() && step.site.method.isConstructor() && step.outermostCall().equals(step.call);
-      if (step.thread == thread && !isDecoding) { Step first = steps.isEmpty() ? step : steps.getFirst();
+      boolean isDecoding =
+          steps.isEmpty()
+              && step.site.method.isConstructor()
+              && step.outermostCall().equals(step.call);
+      if (step.thread == thread && !isDecoding) {
+        Step first = steps.isEmpty() ? step : steps.getFirst();
         boolean isNext =
             !step.outermostCall().equals(first.outermostCall())
                 || (fetchesInput(step, first) && !steps.isEmpty() && step.firstPart().equals(step));
