@@ -59,8 +59,8 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
 
   private static final int MIN_SOURCE_LENGTH = 37;
 
-  /** The test's name, the replay command, the timeline's path and the three verdicts. */
-  private static final int ROWS_AROUND_FAILURE = 6;
+  /** The test's name and title, the replay command, the timeline's path and the three verdicts. */
+  private static final int ROWS_AROUND_FAILURE = 7;
 
   /** These lines matter more than the length of the report. */
   private static final int MIN_LEADS = 4;
