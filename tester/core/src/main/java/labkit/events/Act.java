@@ -19,7 +19,7 @@ public enum Act {
   CHANGED_TERM,
   /** Sent an AppendEntries, an InstallSnapshot or another of a leader's requests. */
   SENT,
-  /** The same, over and over. */
+  /** Kept sending such requests. */
   RESENT,
   /** Accepted or rejected an AppendEntries. */
   ANSWERED_LEADER,

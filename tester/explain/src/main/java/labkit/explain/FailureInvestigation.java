@@ -62,7 +62,7 @@ record FailureInvestigation(Reruns reruns, WorkerSetup setup, ReportDraft report
   /** The test's name and title, the replay command, the timeline's path and the three verdicts. */
   private static final int ROWS_AROUND_FAILURE = 7;
 
-  /** These lines matter more than the length of the report. */
+  /** A report keeps this many lines, even if it then exceeds a screen. */
   private static final int MIN_LEADS = 4;
 
   private static final String NO_LINES =

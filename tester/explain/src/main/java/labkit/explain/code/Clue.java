@@ -64,7 +64,7 @@ sealed interface Clue {
   /** The server's latest call of one of a contract's methods. */
   record Ran(Contract method, Effect due) implements Clue {}
 
-  /** The writes behind the earlier clues that followed such a call, and may have undone it. */
+  /** Writes that the lines so far have read, if they came after this call and may undo it. */
   record WroteAfter(Contract method) implements Clue {}
 
   /** What the server stored first after its latest input at this point. */

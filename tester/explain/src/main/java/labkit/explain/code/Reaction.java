@@ -46,7 +46,7 @@ record Reaction(List<Step> steps, int receiver) {
     return steps;
   }
 
-  /** A loop may fetch its first input on another line than the later ones. */
+  /** A loop may fetch its first input before it begins, and the later ones at its end. */
   private static boolean fetchesInput(Step step, Step first) {
     return (step.site.equals(first.site) && step.call.equals(first.call))
         || Clue.Effect.RECEIVE.isAt(step.site);

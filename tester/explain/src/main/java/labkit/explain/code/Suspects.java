@@ -147,7 +147,7 @@ final class Suspects {
     List<Lead> leads = new ArrayList<>(isConsequence ? headline() : List.of());
     ActTracer tracer = tracer(List.of(step.server)).add(thrower, step);
     question.act().ifPresent(tracer::trace);
-    if (Clue.Effect.DO_OP.isAt(step.site)) { // the test's service has found its own state wrong
+    if (Clue.Effect.DO_OP.isAt(step.site)) { // a check in the test's state machine has failed
       tracer.trace(Act.ANSWERED_AFTER_RECOVERY);
     }
     leads.addAll(leadsOf(tracer));
